@@ -3,6 +3,7 @@ package org.quorate.rgmanager;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.function.BiConsumer;
+import org.quorate.protocol.cman.Epoch;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
@@ -11,7 +12,7 @@ import org.quorate.time.Moment;
  * Messages on their way to the other managers. A busy manager sends them in batches, because every delivery wakes
  * several threads on every node. Their order stays, and an idle manager sends each at once.
  *
- * <p>Only the loop's thread may call.
+ * <p>Only the loop's thread may add and send.
  */
 final class GroupOutbox {
     /** The longest that a message waits for others, not counting the event in hand. */
@@ -26,6 +27,8 @@ final class GroupOutbox {
     private long epoch;
     /** When the first message of {@link #batch} was added. */
     private Moment begun;
+    /** Those of the newest epoch. cmand drops a message of an earlier one, whatever its form. */
+    private volatile Messages<GroupMessage> forms = GroupWire.ALL;
 
     /** Takes the receiver of each delivery's epoch and bytes. */
     GroupOutbox(BiConsumer<Long, byte[]> sender, Clock clock) {
@@ -33,8 +36,13 @@ final class GroupOutbox {
         this.clock = clock;
     }
 
+    /** Any thread may call this, before the core hears of the epoch. */
+    void installed(Epoch next) {
+        forms = GroupWire.in(next);
+    }
+
     void add(long inEpoch, GroupMessage message) {
-        byte[] packed = GroupWire.ALL.pack(message);
+        byte[] packed = forms.pack(message);
         if (inEpoch != epoch || packed.length >= FULL_BYTES) {
             flush();
             epoch = inEpoch;

@@ -129,6 +129,8 @@ final class ServicesLoop implements Closeable {
     void tell(ServicesEvent event) {
         if (event instanceof ServicesEvent.Configured(var next)) {
             limits = new CallLimits(next);
+        } else if (event instanceof ServicesEvent.EpochInstalled(var epoch)) {
+            outbox.installed(epoch);
         }
         loop.tell(event);
     }

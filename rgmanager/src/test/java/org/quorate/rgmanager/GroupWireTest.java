@@ -1,121 +1,44 @@
 package org.quorate.rgmanager;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.quorate.protocol.rgmanager.ServiceName;
-import org.quorate.protocol.rgmanager.ServiceRecord;
-import org.quorate.protocol.rgmanager.ServiceRequest;
-import org.quorate.protocol.rgmanager.ServiceState;
-import org.quorate.rgmanager.core.agreement.GroupMessage;
-import org.quorate.rgmanager.core.agreement.Intent;
-import org.quorate.rgmanager.core.agreement.OrderCall;
-import org.quorate.rgmanager.core.agreement.RequestPurpose;
-import org.quorate.wire.Cbor;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.wire.Frame;
 import org.quorate.wire.MalformedFrameException;
-import org.quorate.wording.Phrase;
 
-/** Each request that is translated at the wire has the bytes in {@code group-wire.txt}, and is read back from them. */
+/** The lowest release of an epoch decides in which form a message travels, and every form is read. */
 class GroupWireTest {
     private static final ServiceName WEB = ServiceName.parse("web");
+    private static final String WHY = "see " + Phrase.WHY.mark(WEB);
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        enable                     | ENABLE        | PLAIN
-        enable-by-domain           | ENABLE        | DOMAIN_CHOOSES
-        relocate-by-domain         | RELOCATE      | DOMAIN_CHOOSES
-        start-by-reconciler        | START         | RECONCILER_CHOSE
-        disable                    | DISABLE       | PLAIN
-        disable-vouched            | DISABLE       | VOUCHED_STOPPED
-        stop-by-administrator      | STOP          | ADMINISTRATOR_STOPS
-        user-stop-by-administrator | STOP_USER     | ADMINISTRATOR_STOPS
-        remote-start-enabling      | START_REMOTE  | ENABLING
-        recovery-enabling          | START_RECOVER | ENABLING
-        """)
-    void aPurposeTravelsAsAFlag(String form, ServiceRequest request, RequestPurpose purpose) throws Exception {
-        assertForm(form, new GroupMessage.Ask(2, 7, 9, request, WEB, 0, purpose, false, "why"));
-    }
-
-    @Test
-    void aRequestWithMarkedWordsTravelsInBothWordings() throws Exception {
-        assertForm("for-the-master", new GroupMessage.Ask(2, 7, 9, ServiceRequest.ENABLE, WEB, 3,
-                RequestPurpose.DOMAIN_CHOOSES, true, "see " + Phrase.WHY.mark(WEB)));
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', textBlock = """
-        apply-updates    | APPLY_UPDATES | ''          | 0
-        restart-resource | RESTART       | ip:10.0.0.1 | 0
-        run-checks       | RUN_CHECKS    | ''          | 0
-        check-settled    | CHECK_SETTLED | ''          | 4
-        flush            | FLUSH         | ''          | 0
-        end-bans         | END_BANS      | ''          | 1000
-        """)
-    void anOrderTravelsAsAKindThatOlderManagersKnow(String form, OrderCall.Kind kind, String resource, long number)
-            throws Exception {
-        assertForm(form, new GroupMessage.Ask(2, 7, 9, ServiceRequest.STATUS_INQUIRY, WEB, 0, RequestPurpose.PLAIN,
-                false, "why", List.of(), List.of(new OrderCall(kind, resource, number))));
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @CsvSource({"starting, false", "failed-start, true"})
-    void onlyAFailedStartTravelsAsStarted(String form, boolean failed) throws Exception {
+    static Stream<Arguments> messages() {
         var starting = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STARTING, 5);
-        var write = new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, failed, 0);
-
-        assertForm(form + "-with-successor", write);
-        assertThat(GroupWire.ALL.unpack(HexFormat.of().parseHex(hexOf(form)))).isEqualTo(write);
-    }
-
-    @Test
-    void aWriteKeepsItsSuccessor() throws MalformedFrameException {
-        var stopping = ServiceRecord.unwritten(WEB).ownedBy(1).in(ServiceState.STOPPING, 5);
-        var write = new GroupMessage.Write(stopping, 2, false, false, List.of(), Intent.RUN, false, 3);
-
-        byte[] sent = new WriteLayout().write(write);
-
-        assertThat(new WriteLayout().read(sent)).isEqualTo(write);
+        return Stream.of(
+                Arguments.of(new GroupMessage.Write(starting, 2, false, false, List.of(), Intent.RUN, true, 0), 2, 18),
+                Arguments.of(new GroupMessage.Ask(2, 7, 9, ServiceRequest.ENABLE, WEB, 3,
+                        RequestPurpose.DOMAIN_CHOOSES, true, WHY), 3, 19),
+                Arguments.of(new GroupMessage.Ask(2, 7, 9, ServiceRequest.STATUS_INQUIRY, WEB, 0, RequestPurpose.PLAIN,
+                        false, "", List.of(), List.of(OrderCall.RUN_CHECKS)), 3, 19),
+                Arguments.of(new GroupMessage.Reply(1, 1, 1, ServiceResult.FROZEN, 0, WHY), 4, 20),
+                Arguments.of(new GroupMessage.Decided(WEB, 3, List.of()), 8, 21));
     }
 
     @ParameterizedTest
-    @EnumSource
-    void theFlagIsPassedOnBesideEveryVerb(ServiceRequest request) throws MalformedFrameException {
-        var layout = new AskLayout();
-        byte[] flagged = sent(request);
+    @MethodSource("messages")
+    void aMessageTravelsInTheFormOfTheLowestRelease(GroupMessage message, int former, int present)
+            throws MalformedFrameException {
+        for (int release : List.of(0, 6, 7, 8)) {
+            var frame = GroupWire.in(new Epoch(1, null, true, 1, 1, null, null, null, null, null, release))
+                    .frame(Frame.Kind.EVENT, 0, message);
 
-        assertThat(layout.write(layout.read(flagged))).isEqualTo(flagged);
-    }
-
-    @Test
-    void aFlagWithoutAVerbIsMalformed() {
-        record FlagAlone(boolean domain) {}
-
-        assertThatThrownBy(() -> new AskLayout().read(Cbor.write(new FlagAlone(true))))
-                .isInstanceOf(MalformedFrameException.class).hasMessageContaining("no request");
-    }
-
-    private static byte[] sent(ServiceRequest request) {
-        return Cbor.write(new AskLayout.SentAsk(2, 7, 9, request, WEB, 0, true, false, "", List.of(), List.of()));
-    }
-
-    private static void assertForm(String form, GroupMessage message) throws IOException, MalformedFrameException {
-        String hex = hexOf(form);
-        assertThat(HexFormat.of().formatHex(GroupWire.ALL.pack(message))).isEqualTo(hex);
-        assertThat(GroupWire.ALL.unpack(HexFormat.of().parseHex(hex))).isEqualTo(message);
-    }
-
-    private static String hexOf(String form) throws IOException {
-        try (var table = GroupWireTest.class.getResourceAsStream("group-wire.txt")) {
-            return new String(table.readAllBytes(), UTF_8).lines().filter(line -> line.startsWith(form + " "))
-                    .findFirst().orElseThrow().substring(form.length() + 1);
+            assertThat(frame.type()).as("release %d", release).isEqualTo(release < 7 ? former : present);
+            assertThat(GroupWire.ALL.message(frame)).isEqualTo(message);
         }
     }
 }

@@ -74,7 +74,7 @@ final class ClientRequests {
     private static Epoch asFirst(Epoch epoch) {
         return new Epoch(epoch.number(), epoch.members(), epoch.quorate(), epoch.quorum(), epoch.votes(),
                 epoch.members().stream().map(Member::id).toList(), List.<Departure>of(), epoch.victims(), epoch.met(),
-                epoch.takeover());
+                epoch.takeover(), epoch.release());
     }
 
     List<MembershipEffect> joinGroup(ClientAsked asked, String group, boolean stateful, Moment now) {

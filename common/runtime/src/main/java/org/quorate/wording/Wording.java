@@ -64,7 +64,8 @@ public enum Wording {
         return hasMarks(Cbor.write(message)) ? type.cast(worded(message)) : message;
     }
 
-    static boolean hasMarks(byte[] payload) {
+    /** Whether an encoded message may have a marked phrase. */
+    public static boolean hasMarks(byte[] payload) {
         for (int at = 0; at + BEGIN_BYTES.length <= payload.length; at++) {
             if (payload[at] == BEGIN_BYTES[0]
                     && Arrays.equals(payload, at, at + BEGIN_BYTES.length, BEGIN_BYTES, 0, BEGIN_BYTES.length)) {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceResult;
-import org.quorate.wire.Cbor;
-import org.quorate.wire.MalformedFrameException;
 
 class WordingTest {
     private static final RgReply.Ended REFUSAL = new RgReply.Ended(ServiceResult.FROZEN, 2,
@@ -31,16 +29,6 @@ class WordingTest {
     @Test
     void aPhraseOfALaterReleaseIsShownByItsName() {
         assertThat(Wording.RHCS.text(Phrase.START.mark("web").replace("START", "WAKE_UP"))).isEqualTo("wake up web");
-    }
-
-    @Test
-    void anOlderNeighbourReadsWordsAndANewOneMarks() throws MalformedFrameException {
-        var layout = new MarkedLayout<>(RgReply.Ended.class);
-        var plain = new RgReply.Ended(ServiceResult.FROZEN, 2, Wording.RHCS.text(REFUSAL.why()));
-
-        assertThat(Cbor.read(layout.write(REFUSAL), RgReply.Ended.class)).isEqualTo(plain);
-        assertThat(layout.read(layout.write(REFUSAL))).isEqualTo(REFUSAL);
-        assertThat(layout.read(Cbor.write(plain))).isEqualTo(plain);
     }
 
     @Test

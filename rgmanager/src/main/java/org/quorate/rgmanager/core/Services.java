@@ -57,6 +57,7 @@ import org.quorate.rgmanager.core.worker.EarlyChecks;
 import org.quorate.rgmanager.core.worker.Job;
 import org.quorate.rgmanager.core.worker.Worker;
 import org.quorate.rgmanager.core.worker.Workers;
+import org.quorate.rgmanager.lastrelease.LastRelease;
 import org.quorate.time.Moment;
 
 /**
@@ -396,8 +397,9 @@ public final class Services {
             case GroupMessage.SetAttribute write -> {
                 replication.attributes().delivered(from, write);
                 orders.delivered(write.attribute());
-                readiness.delivered(from, write.attribute());
+                LastRelease.messageIn(write.attribute()).ifPresent(meant -> readiness.heard(from, meant));
             }
+            case GroupMessage.OfReadiness round -> readiness.heard(from, round);
             case GroupMessage.ShutDown(var nodes) -> {
                 if (shutdown.heard(nodes)) {
                     endInOrder();

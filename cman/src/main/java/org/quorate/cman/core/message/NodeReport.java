@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import org.quorate.cman.core.voting.Start;
 import org.quorate.cman.core.voting.Voter;
 import org.quorate.cman.core.voting.VotingRecord;
+import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.cman.NodeName;
 
@@ -64,7 +65,7 @@ public record NodeReport(
         VotingReport voting) {
 
     /** The rules of this release. */
-    public static final int RULES = 7;
+    public static final int RULES = Epoch.THIS_RELEASE;
     /** The rules of the last release, whose nodes can be members beside these. */
     public static final int LAST_RELEASE = RULES - 1;
     /** The rules of the release before it, which the last one admits and this one does not. */

@@ -197,7 +197,7 @@ public final class LocalMember {
                 one.votes(), Math.max(one.configVersion(), versions.getOrDefault(lastHeard(one.name()).peer(), 0)),
                 one.groups(), one.addresses(), one.joinedAtMillis())).toList();
         epoch = new Epoch(epoch.number(), members, epoch.quorate(), epoch.quorum(), epoch.votes(), epoch.joined(),
-                epoch.left(), epoch.victims(), epoch.met(), epoch.takeover());
+                epoch.left(), epoch.victims(), epoch.met(), epoch.takeover(), epoch.release());
     }
 
     /** Takes note of a goodbye between two exchanges. */
@@ -229,7 +229,8 @@ public final class LocalMember {
                 .toList();
         var quorum = next.tally().quorum();
         epoch = new Epoch(next.number(), next.members(), next.quorate(), quorum.needed(), quorum.present(), joined,
-                left, victims, met(), next.progress());
+                left, victims, met(), next.progress(),
+                next.nodes().stream().mapToInt(NodeReport::rules).min().orElseThrow());
 
         var effects = new ArrayList<MembershipEffect>(List.of(new RememberEpoch(seen)));
         announceKeepers(next).ifPresent(effects::add);

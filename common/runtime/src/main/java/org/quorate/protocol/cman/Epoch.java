@@ -22,6 +22,8 @@ import java.util.Optional;
  * @param met      nodes that have been members together with the receiver since its cmand started, in the order of
  *                 their ids
  * @param takeover {@link Takeover#NONE} unless the members have to switch off all other nodes first
+ * @param release  the lowest of the members, counted as {@link #THIS_RELEASE} is. A message between nodes is sent only
+ *                 if that release knows it. A cmand of 0.6.0 says 0
  */
 public record Epoch(
         long number,
@@ -33,7 +35,10 @@ public record Epoch(
         List<Departure> left,
         List<Victim> victims,
         List<NodeId> met,
-        Takeover takeover) {
+        Takeover takeover,
+        int release) {
+    /** The number of this release: 7 for 0.7.0. */
+    public static final int THIS_RELEASE = 7;
     /** What there is before any: nobody, and not quorate. */
     public static final Epoch NONE = new Epoch(0, List.of(), false, 1, 0, List.of(), List.of(), List.of());
 
@@ -49,6 +54,12 @@ public record Epoch(
         this(number, members, quorate, quorum, votes, joined, left, victims, met, Takeover.NONE);
     }
 
+    /** An epoch whose members all run this release. */
+    public Epoch(long number, List<Member> members, boolean quorate, int quorum, int votes, List<NodeId> joined,
+            List<Departure> left, List<Victim> victims, List<NodeId> met, Takeover takeover) {
+        this(number, members, quorate, quorum, votes, joined, left, victims, met, takeover, THIS_RELEASE);
+    }
+
     public Epoch {
         takeover = takeover == null ? Takeover.NONE : takeover;
         members = members == null ? List.of() : List.copyOf(members);
@@ -60,7 +71,7 @@ public record Epoch(
 
     /** The same epoch after some of its victims have been fenced. */
     public Epoch withVictims(List<Victim> remaining) {
-        return new Epoch(number, members, quorate, quorum, votes, joined, left, remaining, met, takeover);
+        return new Epoch(number, members, quorate, quorum, votes, joined, left, remaining, met, takeover, release);
     }
 
     /** Whether these members may fence their victims. */

@@ -231,6 +231,19 @@ public sealed interface GroupMessage {
         }
     }
 
+    /** A message of a round in which the members test their readiness. */
+    sealed interface OfReadiness extends GroupMessage {}
+
+    /** All managers are to test whether their nodes are ready for these services. */
+    record ReadinessAsked(String round, List<ServiceName> services) implements OfReadiness {
+        public ReadinessAsked {
+            services = List.copyOf(services);
+        }
+    }
+
+    /** The sender has tested, and has written its findings. */
+    record ReadinessAnswered(String round) implements OfReadiness {}
+
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}
 

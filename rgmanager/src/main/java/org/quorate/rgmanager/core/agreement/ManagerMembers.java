@@ -112,6 +112,11 @@ public final class ManagerMembers {
         return epoch.number();
     }
 
+    /** The epoch as cmand has told it. */
+    public Epoch installed() {
+        return epoch;
+    }
+
     /** Whether any epoch has been told of yet. */
     public boolean isKnown() {
         return epoch.number() > 0;

@@ -9,23 +9,22 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.ReportExchange;
-import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.placement.Target;
 import org.quorate.rgmanager.core.policy.PlacementRules;
 import org.quorate.rgmanager.core.replication.AttributeWrites;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.lastrelease.LastRelease;
 import org.quorate.time.Moment;
 
 /**
  * The rounds in which all members test whether they are ready for some services: the entry to this package.
  *
- * <p>A question and its answers are writes of node attributes.
- * A member writes its findings before its answer, so all members know them when a round ends. All members follow each
- * round, and so agree on whether a move is still owed.
+ * <p>A member writes its findings before its answer, so all members know them when a round ends. All members follow
+ * each round, and so agree on whether a move is still owed.
  */
 public final class Readiness {
     /** A member that has not answered by then counts as it did before. */
@@ -34,10 +33,6 @@ public final class Readiness {
     private static final Duration BYSTANDER_DELAY = Duration.ofSeconds(1);
     /** A preview waits no longer than this. The move itself waits for the rest. */
     private static final Duration BEFORE_PREVIEW = Duration.ofSeconds(3);
-    /** Its value is the id of the round, and then each service on a line of its own. */
-    private static final String QUESTION = "#ready-question";
-    /** Its value is the id of the round. */
-    private static final String ANSWER = "#ready-answer";
 
     private final CoreContext context;
     private final AttributeWrites writes;
@@ -154,21 +149,19 @@ public final class Readiness {
         List.copyOf(rounds.keySet()).forEach(id -> end(id, false));
     }
 
-    /** The group delivers the write of an attribute. */
-    public void delivered(int from, NodeAttribute write) {
-        if (write.deleted()) {
-            return;
-        }
-        if (write.name().equals(QUESTION)) {
-            var lines = write.value().lines().toList();
-            answer(lines.getFirst(), lines.stream().skip(1).map(ServiceName::new).toList());
-        } else if (write.name().equals(ANSWER) && rounds.containsKey(write.value())) {
-            var silent = rounds.get(write.value()).silent();
-            if (silent.remove(from) && silent.isEmpty()) {
-                end(write.value(), true);
-            } else {
-                releaseReady(rounds.get(write.value()));
+    /** The group delivers a question or an answer. */
+    public void heard(int from, GroupMessage.OfReadiness message) {
+        switch (message) {
+            case GroupMessage.ReadinessAsked(var id, var services) -> answer(id, services);
+            case GroupMessage.ReadinessAnswered(var id) when rounds.containsKey(id) -> {
+                var silent = rounds.get(id).silent();
+                if (silent.remove(from) && silent.isEmpty()) {
+                    end(id, true);
+                } else {
+                    releaseReady(rounds.get(id));
+                }
             }
+            case GroupMessage.ReadinessAnswered _ -> { /* its round is over */ }
         }
     }
 
@@ -186,7 +179,7 @@ public final class Readiness {
         }
         var rules = PlacementRules.written(context);
         own.test(services.stream().flatMap(service -> rules.withFollowers(service).stream()).toList(),
-                () -> send(ANSWER, id));
+                () -> send(new GroupMessage.ReadinessAnswered(id)));
     }
 
     private Round open(String id, List<ServiceName> services) {
@@ -212,8 +205,13 @@ public final class Readiness {
         round.requests().forEach(one -> one.then().run());
     }
 
-    private void send(String name, String value) {
-        writes.send(NodeAttribute.of(context.self(), name, false, Optional.of(value)));
+    /** Without an agreement nothing is sent, since the next one ends the round. */
+    private void send(GroupMessage.OfReadiness message) {
+        if (LastRelease.isIn(context.members().installed())) {
+            writes.send(LastRelease.attributeFor(context.self(), message));
+        } else if (context.agreed()) {
+            context.tell(message);
+        }
     }
 
     /** This node's test has ended, with a line for each service for which it lacks something. */
@@ -238,7 +236,7 @@ public final class Readiness {
         if (!wanted.isEmpty()) {
             String id = context.members().epoch() + "." + context.self() + "." + ++questions;
             open(id, List.copyOf(wanted)).requests().addAll(requests);
-            send(QUESTION, wanted.stream().map(ServiceName::text).collect(Collectors.joining("\n", id + "\n", "")));
+            send(new GroupMessage.ReadinessAsked(id, List.copyOf(wanted)));
             wanted.clear();
             requests.clear();
         }

@@ -1,10 +1,9 @@
-package org.quorate.rgmanager;
+package org.quorate.rgmanager.lastrelease;
 
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Write;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
-import org.quorate.wording.MarkedLayout;
 
 /**
  * The wire form of a write to a service record. After a failed start the record stays <i>starting</i> in the core, but

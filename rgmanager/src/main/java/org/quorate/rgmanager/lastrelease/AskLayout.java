@@ -1,4 +1,4 @@
-package org.quorate.rgmanager;
+package org.quorate.rgmanager.lastrelease;
 
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,6 @@ import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.plan.PlanCall;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
-import org.quorate.wording.MarkedLayout;
 
 /**
  * The wire form of a request between managers. Release 0.6.0 knows one flag in place of the purposes, and fewer kinds

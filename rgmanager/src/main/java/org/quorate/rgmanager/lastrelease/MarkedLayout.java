@@ -1,9 +1,10 @@
-package org.quorate.wording;
+package org.quorate.rgmanager.lastrelease;
 
 import java.nio.ByteBuffer;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
 import org.quorate.wire.Messages;
+import org.quorate.wording.Wording;
 
 /**
  * The form in which a record with marks travels between nodes. Its fields have RHCS's words, and a further field has
