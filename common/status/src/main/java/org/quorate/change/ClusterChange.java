@@ -29,16 +29,6 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
     /** The code of a refusal that an administrator may overrule. */
     public static final String UNSAFE = "EUNSAFE";
 
-    /**
-     * A change whose effect on the quorum is not known.
-     *
-     * @deprecated Without cmand's count, {@link #dangers} cannot warn of a loss of quorum. Give {@code then} as well.
-     */
-    @Deprecated(since = "0.5.0")
-    public ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next) {
-        this(epoch, now, next, Optional.empty());
-    }
-
     /** What it does to the quorum, if that is known. */
     public Optional<QuorumOutlook> quorum() {
         return then.map(votes ->

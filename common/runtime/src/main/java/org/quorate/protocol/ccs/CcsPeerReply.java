@@ -24,11 +24,6 @@ public sealed interface CcsPeerReply permits CcsPeerReply.Held, CcsPeerReply.Sta
             ring = ring == null ? new byte[0] : ring;
             change = Objects.requireNonNullElse(change, new Change(version, "", 0, 0, "", "", ""));
         }
-
-        /** A configuration of which it is not known who agreed on it. */
-        public Held(boolean quorate, int version, byte[] document, Change change) {
-            this(quorate, version, document, change, 0, false, null);
-        }
     }
 
     /**

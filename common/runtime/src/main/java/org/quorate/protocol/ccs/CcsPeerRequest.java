@@ -45,12 +45,7 @@ public sealed interface CcsPeerRequest permits CcsPeerRequest.Fetch, CcsPeerRequ
      * @param epoch    see {@link CcsPeerReply.Held}
      * @param agreed   see {@link CcsPeerReply.Held}
      */
-    record Offer(byte[] document, long epoch, boolean agreed) implements CcsPeerRequest, Asks<CcsPeerReply.Staged> {
-        /** A configuration of which nothing else is known. */
-        public Offer(byte[] document) {
-            this(document, 0, false);
-        }
-    }
+    record Offer(byte[] document, long epoch, boolean agreed) implements CcsPeerRequest, Asks<CcsPeerReply.Staged> {}
 
     /**
      * Asks to take a step of a change of the cluster key; answered with {@link CcsPeerReply.Keys} once it is on the

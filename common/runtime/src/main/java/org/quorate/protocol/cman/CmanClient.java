@@ -93,32 +93,9 @@ public final class CmanClient implements Closeable {
         ask(new CmanRequest.LeaveGroup(group));
     }
 
-    /**
-     * Says whether this program holds what another node must not be given; see {@link CmanRequest.HoldState}. Only
-     * after this has returned may it take hold of such.
-     */
-    public void holdState(String group, boolean held) throws IOException, RefusedException {
-        ask(new CmanRequest.HoldState(group, held));
-    }
-
-    /** Sends to all members of a group in this epoch; dropped where that is over. */
-    public void broadcast(String group, long epoch, byte[] payload) throws IOException {
-        client.tell(new CmanRequest.Send(group, epoch, 0, payload));
-    }
-
-    /** Sends to one member of a group in this epoch; dropped where that is over. */
-    public void send(String group, long epoch, NodeId to, byte[] payload) throws IOException {
-        client.tell(new CmanRequest.Send(group, epoch, to.number(), payload));
-    }
-
     /** Says that a node's failures through this epoch are settled; see {@link CmanRequest.ReportFenced}. */
     public void reportFenced(NodeId node, long through, String how) throws IOException, RefusedException {
         ask(new CmanRequest.ReportFenced(node, through, how));
-    }
-
-    /** Answers {@link CmanEvent.ShutdownAsked}. */
-    public void answerShutdown(long attempt, boolean yes) throws IOException {
-        client.tell(new CmanRequest.AnswerShutdown(attempt, yes));
     }
 
     /** What {@code cman_tool status} shows. */

@@ -83,15 +83,6 @@ public sealed interface CmanReply {
                     countsServices, List.of());
         }
 
-        /** The status of a node that does not count services. */
-        public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
-                int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
-                List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
-                Epoch present, String waitsFor, String warning) {
-            this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
-                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, waitsFor, warning, false);
-        }
-
         /** The status of a node without a warning. */
         public Status(String state, int configVersion, String clusterName, int clusterId, long epoch,
                 int expectedVotes, int deviceVotes, int nodeVotes, List<String> flags, int subsystems,
@@ -107,7 +98,7 @@ public sealed interface CmanReply {
                 List<Integer> ports, String nodeName, int nodeId, List<String> multicast, List<String> addresses,
                 Epoch present) {
             this(state, configVersion, clusterName, clusterId, epoch, expectedVotes, deviceVotes, nodeVotes, flags,
-                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, "");
+                    subsystems, ports, nodeName, nodeId, multicast, addresses, present, "", "", false);
         }
 
         /** This status with another reason why the node waits. */

@@ -154,11 +154,6 @@ public sealed interface CmanRequest {
             granted = granted == null ? List.of() : List.copyOf(granted);
             records = records == null ? List.of() : List.copyOf(records);
         }
-
-        /** The lease of a disk that stores no voting records. */
-        public LeaseDevice(String name, List<NodeId> granted, long untilNanos) {
-            this(name, granted, untilNanos, false, List.of());
-        }
     }
 
     /**
@@ -170,11 +165,6 @@ public sealed interface CmanRequest {
         public AwaitPartition {
             reachable = reachable == null ? List.of() : List.copyOf(reachable);
             records = records == null ? "" : records;
-        }
-
-        /** The request of a qdiskd that stores no voting records. */
-        public AwaitPartition(long epoch, List<NodeId> reachable) {
-            this(epoch, reachable, "");
         }
     }
 

@@ -87,11 +87,6 @@ public final class FenceClient implements Closeable {
         return fenced.ask(new FenceRequest.Dump(), ANSWER).lines();
     }
 
-    /** Whether fenced is still there, as far as is known. */
-    public boolean isOpen() {
-        return fenced.isOpen();
-    }
-
     @Override
     public void close() throws IOException {
         fenced.close();
