@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import org.quorate.ccsd.file.ConfigStore;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.file.VersionHistory;
-import org.quorate.ccsd.minutes.LastMinutes;
+import org.quorate.ccsd.nodeagent.minutes.LastMinutes;
 import org.quorate.ccsd.peer.Discovery;
 import org.quorate.ccsd.peer.PeerClient;
 import org.quorate.config.host.LocalNode;
