@@ -13,9 +13,9 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.protocol.fence.FenceClient;
 import org.quorate.system.Paths;
 import org.quorate.system.Version;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.fence.FileSystemRisk;
-import org.quorate.tools.fence.Polling;
 import org.quorate.tools.fence.RunningVictim;
 import org.quorate.wire.RefusedException;
 
@@ -47,20 +47,18 @@ public final class FenceAckManual {
     private final BufferedReader in;
     private final PrintStream out;
     private final PrintStream err;
-    private final Polling patience;
 
-    FenceAckManual(Paths paths, BufferedReader in, PrintStream out, PrintStream err, Polling patience) {
+    FenceAckManual(Paths paths, BufferedReader in, PrintStream out, PrintStream err) {
         this.paths = paths;
         this.in = in;
         this.out = out;
         this.err = err;
-        this.patience = patience;
     }
 
     /** Runs it. */
     public static void main(String[] args) {
         var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        System.exit(new FenceAckManual(Paths.ofSystem(), in, System.out, System.err, Polling.USUAL)
+        System.exit(new FenceAckManual(Paths.ofSystem(), in, System.out, System.err)
                 .run(List.of(args)));
     }
 
@@ -109,7 +107,7 @@ public final class FenceAckManual {
     private int acknowledge(String node, boolean evenIfRunning) throws IOException {
         var refused = new StringBuilder();
         try (var fenced = FenceClient.at(paths.socket("fenced"), "fence_ack_manual")) {
-            patience.until(-1, () -> isTaken(fenced, node, evenIfRunning, refused),
+            Deadline.in(-1).await(() -> isTaken(fenced, node, evenIfRunning, refused),
                     () -> err.println("fence_ack_manual: waiting: " + refused));
         } catch (UnknownNodeException unknown) {
             return fail("fence_ack_manual: " + unknown.getMessage());

@@ -11,10 +11,10 @@ import org.quorate.protocol.cman.NodeId;
 import org.quorate.protocol.fence.FenceClient;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.TakeoverWait;
 import org.quorate.tools.fence.Cman;
-import org.quorate.tools.fence.Polling;
 import org.quorate.wire.RefusedException;
 
 /** {@code fence_tool}: enters, leaves and shows the fence domain. fence_tool(8). */
@@ -48,20 +48,18 @@ public final class FenceTool {
     private final Paths paths;
     private final PrintStream out;
     private final PrintStream err;
-    private final Polling patience;
     private final Program program;
 
-    FenceTool(Paths paths, PrintStream out, PrintStream err, Polling patience) {
+    FenceTool(Paths paths, PrintStream out, PrintStream err) {
         this.paths = paths;
         this.out = out;
         this.err = err;
-        this.patience = patience;
         this.program = new Program("fence_tool", OPTIONS, HELP, out, err);
     }
 
     /** Runs it. */
     public static void main(String[] args) {
-        Program.exit(new FenceTool(Paths.ofSystem(), System.out, System.err, Polling.USUAL).run(List.of(args)));
+        Program.exit(new FenceTool(Paths.ofSystem(), System.out, System.err).run(List.of(args)));
     }
 
     int run(List<String> arguments) {
@@ -84,27 +82,27 @@ public final class FenceTool {
     }
 
     private int join(CommandLine line) throws IOException {
-        if (!patience.until(line.number('t', 0), this::isCmanThere, () -> fail("retrying cman connection"))) {
+        if (!Deadline.in(line.number('t', 0)).await(this::isCmanThere, () -> fail("retrying cman connection"))) {
             return fail("can't connect to cman");
         }
         try (var cman = Cman.connect(paths, "fence_tool")) {
             if (line.has('Q') && !needsNoQuorumWait(cman.status())) {
                 return fail("cluster is not quorate");
             }
-            if (!patience.until(line.number('q', 0), () -> !line.has('q') || needsNoQuorumWait(cman.status()),
+            if (!Deadline.in(line.number('q', 0)).await(() -> !line.has('q') || needsNoQuorumWait(cman.status()),
                     () -> fail("delaying for quorum"))) {
                 fail("continuing without quorum");
             } else if (line.has('Q') || line.has('q')) {
                 skipsQuorum(cman.status()).ifPresent(this::fail);
             }
-            if (!patience.until(line.number('m', 0), () -> !line.has('m') || allAreMembers(cman),
+            if (!Deadline.in(line.number('m', 0)).await(() -> !line.has('m') || allAreMembers(cman),
                     () -> fail("delaying for members"))) {
                 fail("continuing without all members");
             }
         }
         try (var fenced = FenceClient.at(paths.socket("fenced"), "fence_tool")) {
             fenced.join();
-            if (!patience.until(waitSeconds(line), () -> waitSeconds(line) == 0 || isJoined(fenced),
+            if (!Deadline.in(waitSeconds(line)).await(() -> waitSeconds(line) == 0 || isJoined(fenced),
                     () -> fail("waiting for fenced to join the fence group." + (line.has('q') ? "" : lacking())))) {
                 return fail("join not complete");
             }
@@ -173,9 +171,9 @@ public final class FenceTool {
         try (var fenced = FenceClient.at(paths.socket("fenced"), "fence_tool")) {
             fenced.leave();
             int seconds = waitSeconds(line);
-            Polling.Question hasLeft = () -> seconds == 0 || domain(fenced).isEmpty();
+            Deadline.Question hasLeft = () -> seconds == 0 || domain(fenced).isEmpty();
             // Every leave takes an exchange among the nodes, so its first second is worth no message.
-            if (!patience.until(1, hasLeft, () -> { }) && !patience.until(seconds - 1, hasLeft,
+            if (!Deadline.in(1).await(hasLeft, () -> { }) && !Deadline.in(seconds - 1).await(hasLeft,
                     () -> fail("waiting for fenced to leave the fence group."))) {
                 return fail("leave not complete");
             }

@@ -14,7 +14,6 @@ import org.quorate.tools.cli.Program;
 import org.quorate.tools.cman.DaemonGroup;
 import org.quorate.tools.cman.DaemonLog;
 import org.quorate.tools.cman.ServicesText;
-import org.quorate.tools.fence.Polling;
 import org.quorate.tools.lock.LockDaemons;
 import org.quorate.wire.RefusedException;
 
@@ -121,14 +120,14 @@ public final class GroupTool {
     /** As in RHEL 6: each daemon's own command. */
     private int separate(boolean allNodes) {
         var words = allNodes ? List.of("ls", "-n") : List.of("ls");
-        int fence = new FenceTool(paths, out, err, Polling.USUAL).run(words);
+        int fence = new FenceTool(paths, out, err).run(words);
         int dlm = new DlmTool(paths, out, err).run(words);
         return Math.max(fence, dlm);
     }
 
     private int dump(String whose) throws IOException {
         return switch (whose) {
-            case "fence" -> new FenceTool(paths, out, err, Polling.USUAL).run(List.of("dump"));
+            case "fence" -> new FenceTool(paths, out, err).run(List.of("dump"));
             case "dlm" -> new DlmTool(paths, out, err).run(List.of("dump"));
             case "" -> {
                 DaemonLog.print(paths, "cmand", NAME, out);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.quorate.system.Paths;
 import org.quorate.tools.cli.ClockText;
-import org.quorate.tools.fence.Polling;
 
 /**
  * The common commands of RHCS, as the training of the start-up cache runs them.
@@ -27,7 +26,7 @@ public final class TrainingCommands {
                 "--json --why training", "-v");
         each(line -> new Clusvcadm(paths, out, err).run(line), "-S", "-d training", "-e training",
                 "-r training -m amcluster1", "-Z training", "-U training");
-        each(line -> new FenceTool(paths, out, err, Polling.USUAL).run(line), "ls", "ls -n", "dump");
+        each(line -> new FenceTool(paths, out, err).run(line), "ls", "ls -n", "dump");
         each(line -> new GroupTool(paths, out, err).run(line), "ls");
         each(line -> new DlmTool(paths, out, err).run(line), "ls", "lockdump rgmanager", "lockdebug rgmanager");
         each(line -> new CcsTool(paths, out, err).run(line), "status", "history");

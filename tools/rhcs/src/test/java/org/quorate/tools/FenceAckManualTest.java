@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,6 @@ import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.protocol.kernel.KernelStatusFile;
 import org.quorate.system.Paths;
 import org.quorate.testing.PrintedText;
-import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
 /** The dialogue and exit codes of fence_ack_manual. */
@@ -43,8 +41,7 @@ class FenceAckManualTest {
     private int run(String input, String... arguments) {
         out.clear();
         err.clear();
-        return new FenceAckManual(paths, new BufferedReader(new StringReader(input)), out, err,
-                new Polling(Duration.ofMillis(1), 1000)).run(List.of(arguments));
+        return new FenceAckManual(paths, new BufferedReader(new StringReader(input)), out, err).run(List.of(arguments));
     }
 
     @Test

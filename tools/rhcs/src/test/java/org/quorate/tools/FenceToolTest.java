@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +14,6 @@ import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
 import org.quorate.system.Paths;
 import org.quorate.testing.PrintedText;
-import org.quorate.tools.fence.Polling;
 import org.quorate.wire.Refused;
 
 /** The output and exit codes of fence_tool, against fake daemons. */
@@ -37,8 +35,7 @@ class FenceToolTest {
     private int run(String... arguments) {
         out.clear();
         err.clear();
-        return new FenceTool(paths, out, err,
-                new Polling(Duration.ofMillis(1), 100_000)).run(List.of(arguments));
+        return new FenceTool(paths, out, err).run(List.of(arguments));
     }
 
     private static FenceReply.Domain domain(String state) {

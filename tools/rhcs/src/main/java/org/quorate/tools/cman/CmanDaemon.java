@@ -16,6 +16,7 @@ import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.system.Paths;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.FrameClient.Listener;
@@ -151,10 +152,9 @@ public final class CmanDaemon {
      */
     static void pause(Deadline deadline, Duration time) throws Failure {
         try {
-            if (!deadline.remaining().isPositive()) {
+            if (!deadline.pause(time)) {
                 throw Failure.timedOut();
             }
-            Thread.sleep(time.compareTo(deadline.remaining()) < 0 ? time : deadline.remaining());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw Failure.timedOut();

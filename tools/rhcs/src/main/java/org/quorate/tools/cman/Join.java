@@ -13,6 +13,7 @@ import org.quorate.protocol.ccs.CcsClient;
 import org.quorate.protocol.cman.Exclusion;
 import org.quorate.system.Paths;
 import org.quorate.system.RefusalNote;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wire.RefusedException;
 

@@ -3,6 +3,7 @@ package org.quorate.tools.cman;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.WaitReporter;
 import org.quorate.wire.RefusedException;
 

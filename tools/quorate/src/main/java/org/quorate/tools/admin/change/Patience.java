@@ -4,12 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.quorate.time.Clock;
+import org.quorate.tools.cli.Deadline;
 import org.quorate.tools.cli.WaitReporter;
 
-/** A wait for something of which no daemon sends an event. */
+/** A {@link Deadline} of {@code quorate}, which says what it waits for. */
 public record Patience(Duration limit) {
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(200);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
     /** One look. */
@@ -21,14 +20,12 @@ public record Patience(Duration limit) {
 
     /** Says meanwhile what is missing, and returns that if the limit passes. */
     public Optional<String> await(Look look) throws IOException, InterruptedException {
-        var began = Clock.MONOTONIC.now();
-        var missing = new AtomicReference<>(look.missing());
+        var missing = new AtomicReference<>(Optional.<String>empty());
         try (var _ = WaitReporter.start(ActiveConfig.PROGRAM, System.err, () -> missing.get().orElse(""))) {
-            while (missing.get().isPresent() && Clock.MONOTONIC.now().isBefore(began.plus(limit))) {
-                Thread.sleep(Math.clamp(began.until(Clock.MONOTONIC.now()).toMillis() / 10, SHORTEST_PAUSE.toMillis(),
-                        LONGEST_PAUSE.toMillis()));
+            Deadline.after(limit).await(LONGEST_PAUSE, () -> {
                 missing.set(look.missing());
-            }
+                return missing.get().isEmpty();
+            });
         }
         return missing.get();
     }

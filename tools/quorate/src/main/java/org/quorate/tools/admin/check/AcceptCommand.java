@@ -4,14 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.Severity;
@@ -19,6 +14,7 @@ import org.quorate.protocol.ccs.CcsClient;
 import org.quorate.protocol.ccs.CcsRequest;
 import org.quorate.system.Paths;
 import org.quorate.tools.ccs.Login;
+import org.quorate.tools.service.Seconds;
 import org.quorate.wire.RefusedException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,9 +26,6 @@ import picocli.CommandLine.Spec;
 /** {@code quorate accept}: writes a known warning into cluster.conf, so that it leaves the verdict alone for a time. */
 @Command(name = "accept", description = "Accept a warning of quorate check, with a reason and an end.")
 public final class AcceptCommand implements Callable<Integer> {
-    private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})([smhd])");
-    private static final Map<String, ChronoUnit> UNITS =
-            Map.of("s", ChronoUnit.SECONDS, "m", ChronoUnit.MINUTES, "h", ChronoUnit.HOURS, "d", ChronoUnit.DAYS);
     private static final Duration LONGEST = Duration.ofDays(366);
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
 
@@ -88,9 +81,9 @@ public final class AcceptCommand implements Callable<Integer> {
         if (time == null || reason == null || reason.isBlank() || reason.chars().anyMatch(Character::isISOControl)) {
             throw wrong("give an end with --for, and a reason of one line with --reason");
         }
-        return Optional.of(TIME.matcher(time)).filter(Matcher::matches)
-                .map(parts -> Duration.of(Long.parseLong(parts.group(1)), UNITS.get(parts.group(2))))
-                .filter(lasting -> lasting.compareTo(LONGEST) <= 0)
+        // A bare number would mean seconds, where days are more likely to be meant.
+        return Seconds.of(time).filter(_ -> Character.isLetter(time.charAt(time.length() - 1)))
+                .filter(lasting -> lasting.isPositive() && lasting.compareTo(LONGEST) <= 0)
                 .orElseThrow(() -> wrong("--for takes a time such as 30m, 12h or 7d, and at most 366d"));
     }
 
