@@ -352,6 +352,7 @@
             <trimStackTrace>true</trimStackTrace>
             <systemPropertyVariables>
               <logback.configurationFile>${quorate.root}/.mvn/logback-test.xml</logback.configurationFile>
+              <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
               <quorate.source>${quorate.root}</quorate.source>
             </systemPropertyVariables>
           </configuration>
