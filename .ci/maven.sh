@@ -5,8 +5,8 @@
 UNUSED_BY_TESTS='.github benchmarks/src'
 # shellcheck disable=SC2034
 UNUSED_BY_NODES="$UNUSED_BY_TESTS testing/simulation/src testing/model $(printf '%s/src/test ' \
-    client common/{config,runtime,checks,status} ccsd cman fenced qdisk qdisk/arbiter dlm agents/{scripts,postgres} rgmanager \
-    tools/{shared,import,rhcs,quorate} conga demo dist dist/packaging)"
+    client common/{config,runtime,checks,status} ccsd cman fenced qdisk qdisk/arbiter dlm rgmanager \
+    agents/{scripts,postgres} tools/{shared,import,rhcs,quorate} conga demo dist dist/packaging)"
 # shellcheck disable=SC2034
 UNUSED_BY_SIMULATOR="$UNUSED_BY_TESTS *.md docs etc tools conga/src conga/web demo/src dist/src dist/packaging/src \
     testing/system/src"

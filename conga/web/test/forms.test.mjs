@@ -69,8 +69,10 @@ test('every label and its help are translated', () => {
 });
 
 test('the translated findings are still worded so in the sources', () => {
-  const sources = ['../../common', '../../client', '../../rgmanager', '../../tools', '..']
-    .map((module) => module + '/src/main/java/')
+  const sources = ['common', 'tools']
+    .flatMap((folder) => readdirSync('../../' + folder).map((module) => `${folder}/${module}`))
+    .concat('client', 'rgmanager', 'conga')
+    .map((module) => `../../${module}/src/main/java/`)
     .flatMap((folder) => readdirSync(folder, { recursive: true }).map((file) => folder + file))
     .filter((file) => file.endsWith('.java'))
     .map((file) => readFileSync(file, 'utf8').replace(/"\s+\+ "|\\(?=")/g, ''))

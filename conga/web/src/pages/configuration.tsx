@@ -26,8 +26,8 @@ import { ask, Check, Dialog } from '../ui/dialog';
 import { Button, Filter, Head, Section, Table } from '../ui/parts';
 import { QuorumCalculator } from './calculator';
 import { Collection } from './collection';
-import { Votes } from './overview';
-import { ServiceLinks } from './services';
+import { Votes } from './votes';
+import { ServiceLinks } from './service-links';
 
 export const Resources = () => (
   <Collection

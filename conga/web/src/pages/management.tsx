@@ -5,7 +5,7 @@ import { api } from '../state/api';
 import { heardAt, live } from '../state/live';
 import { type Status } from '../types';
 import { Head, Section, State, Table, Waiting } from '../ui/parts';
-import { Votes } from './overview';
+import { Votes } from './votes';
 import { RunningServices } from './running';
 
 const RETRY_MS = 2000;

@@ -25,7 +25,7 @@ import { CommandButton } from './command';
 import { FenceMethods, ProofAge, useProofs } from './fencing';
 import { DeleteClusterButton, FileVersion, Machine, RemovedMachines } from './machine';
 import { BulkNodeActions, isPaused, NodeActions, NodeOrders, StartButton } from './operations';
-import { problems } from './overview';
+import { problems } from './problems';
 import { withRole } from './running';
 import { Loss } from './what-if';
 

@@ -1,17 +1,7 @@
 // The state of the cluster in a sentence, what is wrong, and the board of services and nodes.
-import { computed } from '@preact/signals';
 import { useRef } from 'preact/hooks';
 import { formatTime, t } from '../i18n';
-import {
-  isAlarm,
-  isUndriven,
-  nodeState,
-  openWalk,
-  type Problem,
-  problemsOf,
-  serviceState,
-  toneOf,
-} from '../model/health';
+import { isAlarm, isUndriven, openWalk, type Problem, problemsOf, serviceState } from '../model/health';
 import { isStale, live, now, serviceStatus } from '../state/live';
 import { link } from '../state/router';
 import { type Status } from '../types';
@@ -24,11 +14,11 @@ import { loadVersions } from './history';
 import { Later } from './later';
 import { ServiceActions } from './operations';
 import { AbsentNodesButton } from './override';
+import { Cause, Explained, problems, Remedy } from './problems';
 import { StartNote } from './start-offer';
+import { Votes } from './votes';
 
 const MOST_PROBLEMS = 8;
-
-export const problems = computed(() => (live.value ? problemsOf(live.value) : []));
 
 /** A board with more nodes gets the whole width. */
 const NODES_BESIDE_RAIL = 3;
@@ -173,32 +163,6 @@ function ActiveVersion({ status }: { status: Status }) {
   );
 }
 
-/** In Chinese, a command ends with the Latin letters, so it can be set as code. */
-function Remedy({ text }: { text: string }) {
-  const parts = /\p{Script=Han}/u.test(text) ? text.split(/((?:quorate|[a-z]+_[a-z]+)(?: [!-~]+)+)/) : [text];
-  return <>{parts.map((part, index) => (index % 2 ? <code>{part}</code> : part))}</>;
-}
-
-/** The words of a daemon or an agent, which are not translated. */
-const Cause = ({ text }: { text: string }) =>
-  text ? (
-    <p class="cause">
-      <code>{text}</code>
-    </p>
-  ) : null;
-
-export const Explained = ({ cause, remedy, sinceMs, seenBy }: Problem) => (
-  <>
-    <p>
-      <Remedy text={remedy} />
-    </p>
-    <Cause text={cause} />
-    <p class="help">
-      <Age ms={sinceMs} /> {seenBy && `· ${t('Seen from')} ${seenBy}`}
-    </p>
-  </>
-);
-
 const Advice = (problem: Problem) => (
   <>
     <a href={link(...problem.page)}>
@@ -262,26 +226,5 @@ function Alarm({ worst }: { worst: Problem }) {
         </Section>
       </div>
     </div>
-  );
-}
-
-export function Votes({ status: { quorum, nodes } }: { status: Status }) {
-  return (
-    <Section title={t('Quorum')}>
-      <ul class="votes">
-        {nodes.map((node) => (
-          <li class={toneOf(nodeState(live.value!, node))}>
-            <Icon name={toneOf(nodeState(live.value!, node))} />
-            {node.name}
-          </li>
-        ))}
-      </ul>
-      <p>
-        {t('Votes: {0} present, {1} needed.', quorum.votes, quorum.needed)}{' '}
-        {quorum.votes === quorum.needed && <b>{t('No node to spare.')}</b>}
-        {quorum.votes > quorum.needed && t('It can lose {0} more.', quorum.votes - quorum.needed)}
-      </p>
-      {quorum.deviceVotes > 0 && <p>{t('Votes of the quorum disk: {0}.', quorum.deviceVotes)}</p>}
-    </Section>
   );
 }

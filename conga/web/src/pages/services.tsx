@@ -4,7 +4,7 @@ import { ElementBox } from '../forms/element';
 import { resourceForm } from '../forms/schema';
 import { ElementTree } from '../forms/tree';
 import { formatBytes, formatTime, t } from '../i18n';
-import { instanceTone, serviceState } from '../model/health';
+import { instanceTone } from '../model/health';
 import { branchesOf, type NestingRule } from '../model/moves';
 import { runOrder, stateOfUse } from '../model/resources';
 import {
@@ -24,7 +24,6 @@ import {
 import { api, inCluster } from '../state/api';
 import { activeRoot, catalogue, listed } from '../state/draft';
 import { live, pollRound, serviceStatus } from '../state/live';
-import { link } from '../state/router';
 import { type Explanation, type Tree } from '../types';
 import { Facts, Note, Section, State, Table, Time, useResult } from '../ui/parts';
 import { Collection, Detail, isDrafted } from './collection';
@@ -32,15 +31,10 @@ import { CommandButton, reasonOn } from './command';
 import { describeDomain } from './domains';
 import { Later } from './later';
 import { BulkServiceActions, OperationButton, ServiceActions } from './operations';
-import { Explained, problems } from './overview';
+import { Explained, problems } from './problems';
 import { LastRuns } from './proofs';
 import { whereOf } from './running';
-
-function stateOf(element: Tree) {
-  const service = serviceStatus(fullName(element));
-  if (service) return serviceState(live.value!.status, service);
-  return live.value && (counterpart(element, activeRoot()) ? 'unknown' : 'not applied');
-}
+import { ServiceLinks, stateOf } from './service-links';
 
 const resourceNames = (service: Tree) =>
   descendants(service)
@@ -193,17 +187,6 @@ function ResourceTree({ top, states }: { top: Tree; states?: Explanation['resour
     </Section>
   );
 }
-
-/** Links to services, each with its state. */
-export const ServiceLinks = ({ elements }: { elements: Tree[] }) => (
-  <div class="actions">
-    {elements.map((one) => (
-      <span>
-        <a href={link('services', fullName(one))}>{nameOf(one)}</a> {live.value && <State word={stateOf(one)!} />}
-      </span>
-    ))}
-  </div>
-);
 
 function Instances({ service }: { service: string }) {
   const instances = live.value?.status.instances.filter((one) => one.service === service) ?? [];

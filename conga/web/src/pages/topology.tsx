@@ -17,7 +17,7 @@ import { type ClusterNode, type Service, type Tree } from '../types';
 import { download, toPng, toSvg } from '../ui/download';
 import { Button, Head, NodeGrid, Section, State, usePaging, Waiting } from '../ui/parts';
 import { askToPlace, isMovable, NodeOrders } from './operations';
-import { problems } from './overview';
+import { problems } from './problems';
 
 const MOST_CHIPS = 12;
 /** The name of the service that is being dragged. */

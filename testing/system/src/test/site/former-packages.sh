@@ -21,7 +21,7 @@ build=$folder.build
 rm -rf "$build"
 mkdir "$build"
 git archive "$commit" | tar -xf - -C "$build"
-(cd "$build" && mvn -B -q -T 2 -Dmaven.test.skip -Dcheckstyle.skip -Dquorate.caches=no -pl packaging -am package)
+(cd "$build" && mvn -B -q -T 2 -Dmaven.test.skip -Dcheckstyle.skip -Dquorate.caches=no -pl :quorate-packaging -am package)
 sync -f "$build"
 mv "$build/dist/target/packages" "$folder"
 rm -rf "$build"

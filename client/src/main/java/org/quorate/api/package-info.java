@@ -1,5 +1,2 @@
-/**
- * The public messages of the daemons: one sub-package a daemon, with its message records and a small
- * client.
- */
+/** What applications may rely on: the lock client in {@link org.quorate.api.dlm}. */
 package org.quorate.api;

@@ -7,6 +7,7 @@ import org.quorate.protocol.cman.Epoch;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.time.Clock;
 import org.quorate.time.Moment;
+import org.quorate.wire.Messages;
 
 /**
  * Messages on their way to the other managers. A busy manager sends them in batches, because every delivery wakes

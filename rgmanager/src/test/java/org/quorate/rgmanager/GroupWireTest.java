@@ -8,9 +8,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.protocol.cman.Epoch;
+import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRecord;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
+import org.quorate.rgmanager.core.agreement.Intent;
+import org.quorate.rgmanager.core.agreement.OrderCall;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.wire.Frame;
 import org.quorate.wire.MalformedFrameException;
+import org.quorate.wording.Phrase;
 
 /** The lowest release of an epoch decides in which form a message travels, and every form is read. */
 class GroupWireTest {

@@ -1,10 +1,6 @@
 package org.quorate.wording;
 
 import java.util.EnumSet;
-import java.util.Map;
-import org.quorate.protocol.rgmanager.ServiceRequest;
-import org.quorate.protocol.rgmanager.ServiceResult;
-import org.quorate.protocol.rgmanager.ServiceState;
 
 /**
  * A state or a piece of advice inside a message. A daemon cannot know who will read a decision, so it writes a mark
@@ -17,7 +13,7 @@ public enum Phrase {
     UNFROZEN("unfrozen", "resumed"),
     HANDS_OFF("hands-off", "paused"),
     UNMANAGED("unmanaged", "paused"),
-    IS_FROZEN(ServiceResult.FROZEN.text(), "Failure"),
+    IS_FROZEN("Failure: Service is frozen", "Failure"),
     DRAINED("in maintenance", "drained"),
     STOPPED("stopped", "down"),
     DISABLED("disabled", "stopped"),
@@ -86,27 +82,9 @@ public enum Phrase {
         return mark.append(END).toString();
     }
 
-    /** The name of a request, as a mark if the wordings differ. */
-    public static String verb(ServiceRequest request) {
-        var phrase = Map.of(ServiceRequest.ENABLE, TO_START, ServiceRequest.DISABLE, DISABLE,
-                ServiceRequest.RELOCATE, TO_MOVE, ServiceRequest.FREEZE, TO_PAUSE, ServiceRequest.UNFREEZE, TO_RESUME)
-                .get(request);
-        return phrase == null ? request.words() : phrase.mark();
-    }
-
-    /** The name of a service's state, as a mark if the wordings differ. */
-    public static String state(ServiceState state) {
-        return state(state.text());
-    }
-
-    /** The same for a state that has come as RHCS's word, perhaps from a later release. */
+    /** The name of a service's state by RHCS's word, as a mark if the wordings differ. */
     public static String state(String word) {
         return word.equals(STOPPED.ofRhcs) ? STOPPED.mark() : word.equals(DISABLED.ofRhcs) ? DISABLED.mark() : word;
-    }
-
-    /** The same for a result. */
-    public static String result(ServiceResult result) {
-        return result == ServiceResult.FROZEN ? IS_FROZEN.mark() : result.text();
     }
 
     /** Whether a marked message begins with a command that changes the cluster. */

@@ -25,6 +25,7 @@ import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.wire.Cbor;
 import org.quorate.wire.MalformedFrameException;
+import org.quorate.wire.Messages;
 import org.quorate.wording.Phrase;
 
 /** Each request that is translated at the wire has the bytes in {@code group-wire.txt}, and is read back from them. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.quorate.protocol.fence.FenceProtocol;
 import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.fence.FenceRequest;
@@ -17,7 +18,7 @@ import org.quorate.wire.server.FrameServer;
 import org.quorate.wire.server.LocalAcceptor;
 import org.quorate.wire.server.Session;
 
-/** A fenced that answers as told, the last answer again and again. */
+/** A fenced that answers as told, the last answer again and again. Reports need no such answer. */
 final class FakeFenced implements FrameServer.Handler<FenceRequest, FenceReply, Void>, Closeable {
     private final FrameServer<FenceRequest, FenceReply, Void> server;
     private final Deque<Object> answers = new ArrayDeque<>();
@@ -31,6 +32,13 @@ final class FakeFenced implements FrameServer.Handler<FenceRequest, FenceReply, 
 
     @Override
     public synchronized void received(Session<FenceReply, Void> session, long id, FenceRequest request) {
+        if (request instanceof FenceRequest.VictimQuery) {
+            session.reply(id, new FenceReply.VictimRuns(false));
+            return;
+        } else if (request instanceof FenceRequest.FencingTested || request instanceof FenceRequest.FencingTimed) {
+            session.reply(id, new FenceReply.FenceTests(0, Map.of(), List.of(), List.of(), List.of()));
+            return;
+        }
         asked.add(request);
         var answer = answers.size() > 1 ? answers.poll() : answers.peek();
         if (answer instanceof Refused refused) {

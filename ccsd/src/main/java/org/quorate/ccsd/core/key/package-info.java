@@ -6,7 +6,7 @@
  * <p>Two members hear each other as long as they hold a common key. A node drops the old key only when all members of
  * its view have the new one, and after it has switched, no node joins it by the old one.
  *
- * <p><b>Knows:</b> {@code org.quorate.api}, the votes in cluster.conf. <b>Must not know:</b> files, sockets, and the
- * keys themselves.
+ * <p><b>Knows:</b> {@code org.quorate.protocol}, the votes in cluster.conf. <b>Must not know:</b> files, sockets, and
+ * the keys themselves.
  */
 package org.quorate.ccsd.core.key;

@@ -9,9 +9,6 @@ package org.quorate.protocol.ccs;
  * @param events      in the form of {@code EventBytes}
  */
 public record NodeEvents(String node, String problem, long aheadMillis, long fromMillis, byte[] events) {
-    /** The problem of a node that does not know the query. */
-    public static final String NO_RECORD = "its release keeps no record of events";
-
     /** The answer of a node that has given none. */
     public static NodeEvents missing(String node, String problem) {
         return new NodeEvents(node, problem, 0, 0, new byte[0]);

@@ -19,6 +19,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.agreement.GroupMessage.Report;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
@@ -130,7 +131,7 @@ public final class ReportExchange {
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));
             } else if (isOrphaned(record, isOff, decided) && !busy.contains(record.name())) {
                 lines.add(new Conclusion(record.name(), Phrase.STOPPED.mark(),
-                        "it was " + Phrase.state(record.state()) + " and no member was handling it"));
+                        "it was " + ServicePhrases.state(record.state()) + " and no member was handling it"));
                 records.conclude(record.name(), r -> stopped(r, wallSeconds));
             }
         }

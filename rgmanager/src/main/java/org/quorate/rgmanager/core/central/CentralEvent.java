@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.central;
 
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -59,7 +60,7 @@ public sealed interface CentralEvent {
     record User(ServiceRequest request, ServiceName service, int target, boolean domain) implements CentralEvent {
         @Override
         public String line() {
-            return Phrase.CALLER.mark() + " asks for " + Phrase.verb(request) + " of " + service;
+            return Phrase.CALLER.mark() + " asks for " + ServicePhrases.verb(request) + " of " + service;
         }
 
         /** Whether the service is to be stopped and stay so. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEffect;
@@ -81,7 +82,7 @@ public final class Answers {
             } else if (!context.now().isBefore(starts.get(client).until())) {
                 starts.remove(client);
                 give(client, new RgReply.Ended(ServiceResult.TRY_AGAIN, 0, record.name() + " is "
-                        + Phrase.state(record.state()) + "; see " + Phrase.WHY.mark(record.name())));
+                        + ServicePhrases.state(record.state()) + "; see " + Phrase.WHY.mark(record.name())));
             }
         }
         for (long client : List.copyOf(held.keySet())) {

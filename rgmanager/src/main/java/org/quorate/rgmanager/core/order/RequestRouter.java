@@ -25,6 +25,7 @@ import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
@@ -358,7 +359,7 @@ public final class RequestRouter {
     }
 
     private String asked(ServiceRequest request) {
-        return Phrase.verb(request) + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
+        return ServicePhrases.verb(request) + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
     }
 
     String unknown(ServiceName service) {
@@ -460,8 +461,8 @@ public final class RequestRouter {
             context.report(Weight.HARM, "#43: Service " + act.service() + " has failed; can not start.", answer.why());
         }
         if (answer.result().code() < 0 && context.configuration().has(act.service())) {
-            new Decisions(context).tellOnce(act.service(), "refused: " + Phrase.verb(act.request()),
-                    Phrase.result(answer.result()) + ": " + answer.why());
+            new Decisions(context).tellOnce(act.service(), "refused: " + ServicePhrases.verb(act.request()),
+                    ServicePhrases.result(answer.result()) + ": " + answer.why());
         }
         if (answer.result() == ServiceResult.SUCCESS && ORDERS.contains(act.request())) {
             answers.confirm(client, new RgReply.Ended(answer.result(), answer.owner(), charge.warning(act)));

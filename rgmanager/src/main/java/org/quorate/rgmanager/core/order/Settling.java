@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -29,7 +30,6 @@ import org.quorate.rgmanager.core.request.RequestStep.Answer;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.worker.Workers;
-import org.quorate.wording.Phrase;
 
 /**
  * The question whether the cluster has settled. Each manager judges its own work, and the {@link Target} of each
@@ -189,7 +189,7 @@ public final class Settling {
     private String words(ServiceName service) {
         var record = context.record(service);
         String waitsFor = new Explanations(context, readiness, service).waitsFor();
-        return service + " is " + Phrase.state(record.state())
+        return service + " is " + ServicePhrases.state(record.state())
                 + (record.holder() == 0 ? "" : " on " + context.nameOf(record.holder()))
                 + (waitsFor.isEmpty() ? "" : ", and waits for " + waitsFor);
     }

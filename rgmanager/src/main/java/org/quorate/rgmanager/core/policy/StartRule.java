@@ -5,6 +5,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.wording.Phrase;
 
@@ -76,7 +77,7 @@ public record StartRule(ClusterState cluster, PlacementRules rules, ServiceName 
     public Optional<Obstacle> dependency() {
         return missingDependency().map(cluster::record).map(other -> new Obstacle(Kind.DEPENDENCY, "it depends on "
                 + other.name() + (other.is(STARTED) ? ", whose node has failed"
-                        : ", which is " + Phrase.state(other.state()))));
+                        : ", which is " + ServicePhrases.state(other.state()))));
     }
 
     /** Whether all that the service depends on runs. */

@@ -4,6 +4,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -32,7 +33,7 @@ record AdminRefusals(Instances instances) {
                     .or(() -> ask.target() == 0 && instances.primary() == 0
                             ? because(ServiceResult.INVALID, "name the instance with -m") : Optional.empty());
             default -> because(ServiceResult.INVALID,
-                    Phrase.verb(request) + " does not apply to a service with instances");
+                    ServicePhrases.verb(request) + " does not apply to a service with instances");
         };
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.cause.FailedStart;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.ServiceState;
@@ -50,7 +51,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
 
     /** What is being done with it, and where. */
     public String isSo(ServiceRecord record) {
-        return service + " is " + Phrase.state(record.state())
+        return service + " is " + ServicePhrases.state(record.state())
                 + (record.owner() == 0 ? "" : " on " + cluster.nameOf(record.owner()));
     }
 
@@ -179,7 +180,7 @@ public record RefusalReasons(ServiceName service, ClusterState cluster) {
         if (!rule.dependencyMet() && cluster.record(other).is(ServiceState.STARTED)) {
             return service + " depends on " + other + ", whose node has failed";
         }
-        return service + " depends on " + other + ", which is " + Phrase.state(cluster.record(other).state())
+        return service + " depends on " + other + ", which is " + ServicePhrases.state(cluster.record(other).state())
                 + "; " + Phrase.START.mark(other) + " first";
     }
 

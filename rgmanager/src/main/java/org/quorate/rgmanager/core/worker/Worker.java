@@ -12,6 +12,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
 import java.util.Optional;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -24,7 +25,6 @@ import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.PeerCalls;
 import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
-import org.quorate.wording.Phrase;
 
 /** Carries out the requests for one service on this member, one after the other. */
 public final class Worker {
@@ -231,7 +231,7 @@ public final class Worker {
             return;
         }
         queue.add(job).forEach(j -> endings.ended(service, j, new Answer(ServiceResult.ABORTED, 0,
-                Phrase.verb(job.request()) + " of " + service + " goes first: " + job.why())));
+                ServicePhrases.verb(job.request()) + " of " + service + " goes first: " + job.why())));
         if (job.endsCheck()) {
             checks.endSoon();
         }
@@ -256,7 +256,7 @@ public final class Worker {
         if (context.reconfiguring(service)) {
             return here + " is applying a new configuration; try again when that is over";
         }
-        return queue.current().map(j -> Phrase.verb(j.request()) + " of " + service
+        return queue.current().map(j -> ServicePhrases.verb(j.request()) + " of " + service
                 + " is being carried out on " + here
                 + " (" + j.why() + "); try again when that is over").orElse(
                         "rgmanager on " + here + " is shutting down");

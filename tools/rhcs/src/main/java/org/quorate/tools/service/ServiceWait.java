@@ -2,6 +2,7 @@ package org.quorate.tools.service;
 
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.system.Paths;
 import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
@@ -25,7 +26,7 @@ public final class ServiceWait {
 
     private static String state(Explanation why) {
         var record = why.record();
-        return record.name() + " is " + Phrase.state(record.state()) + why.nodes().stream()
+        return record.name() + " is " + ServicePhrases.state(record.state()) + why.nodes().stream()
                 .filter(n -> n.id() == record.owner()).map(n -> " on " + n.name()).findFirst().orElse("");
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.event.EventText;
 import org.quorate.event.incident.HistoryEvent;
 import org.quorate.protocol.rgmanager.Decision;
 import org.quorate.protocol.rgmanager.Explanation;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Printf;
@@ -35,7 +36,7 @@ public final class WhyText {
 
     /** All of it. */
     public String text(Wording wording) {
-        return text(wording, wording.text(Phrase.state(explanation.record().state())), Optional.empty());
+        return text(wording, wording.text(ServicePhrases.state(explanation.record().state())), Optional.empty());
     }
 
     /** The whole explanation, with this word for the state, and the last failure from the record of events. */

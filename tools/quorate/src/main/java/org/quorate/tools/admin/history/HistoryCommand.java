@@ -15,7 +15,6 @@ import org.quorate.config.xml.Problem;
 import org.quorate.event.EventText;
 import org.quorate.event.incident.History;
 import org.quorate.event.read.HistoryReader;
-import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.WrongInput;
@@ -63,9 +62,7 @@ public final class HistoryCommand implements Callable<Integer> {
                 && LogProbe.hasEntries(paths, sinceMs, history.sources().getFirst().fromMillis());
         boolean complete = true;
         for (var source : history.sources()) {
-            if (source.problem().equals(NodeEvents.NO_RECORD)) {
-                logsUntil.put(source.node(), Long.MAX_VALUE);
-            } else if (!source.problem().isEmpty()) {
+            if (!source.problem().isEmpty()) {
                 notes.add(source.node() + " is left out" + (source.fromMillis() == 0 ? ": " : " in part: ")
                         + source.problem());
                 complete = false;

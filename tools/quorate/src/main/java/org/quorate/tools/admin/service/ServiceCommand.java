@@ -8,6 +8,7 @@ import org.quorate.event.EventKinds;
 import org.quorate.event.read.HistoryReader;
 import org.quorate.prediction.Plan;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
@@ -29,7 +30,6 @@ import org.quorate.tools.service.ClusterView;
 import org.quorate.tools.service.ExplanationQuery;
 import org.quorate.tools.service.Seconds;
 import org.quorate.tools.service.WhyText;
-import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -253,7 +253,7 @@ public final class ServiceCommand {
 
     /** The record of a service that was given up is that of a stopped one; only the status tells them apart. */
     private static String wordFor(ServiceRecord record, Paths paths) {
-        String word = Wording.QUORATE.text(Phrase.state(record.state()));
+        String word = Wording.QUORATE.text(ServicePhrases.state(record.state()));
         if (!record.is(ServiceState.DISABLED)) {
             return word;
         }
