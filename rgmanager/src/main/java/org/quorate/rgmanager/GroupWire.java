@@ -39,7 +39,9 @@ final class GroupWire {
                 .with(20, GroupMessage.Reply.class)
                 .with(21, GroupMessage.Decided.class)
                 .with(22, GroupMessage.ReadinessAsked.class)
-                .with(23, GroupMessage.ReadinessAnswered.class);
+                .with(23, GroupMessage.ReadinessAnswered.class)
+                .with(24, GroupMessage.TurnAsked.class)
+                .with(25, GroupMessage.TurnAnswered.class);
     }
 
     /** The forms that all members of this epoch read. */

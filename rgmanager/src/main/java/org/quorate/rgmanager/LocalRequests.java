@@ -21,8 +21,10 @@ import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Turn;
 import org.quorate.redaction.Withheld;
 import org.quorate.rgmanager.core.state.ServicesEvent;
+import org.quorate.rgmanager.drill.TurnRelay;
 import org.quorate.rgmanager.watch.CallLimits;
 import org.quorate.rgmanager.watch.RunningChecks;
 import org.quorate.wire.Refused;
@@ -38,6 +40,7 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     private final PredictorProcess predictor;
     private final RunningChecks checks;
     private final AgentRequests attributes;
+    private final TurnRelay turns;
     /** Is told of each request of root that may be an order. */
     private final BiConsumer<Session<RgReply, RgEvent>, RgRequest> orders;
     private final Supplier<CallLimits> limits;
@@ -52,11 +55,12 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     }
 
     LocalRequests(Consumer<ServicesEvent> eventQueue, PredictorProcess predictor, RunningChecks checks,
-            AgentRequests attributes, BiConsumer<Session<RgReply, RgEvent>, RgRequest> orders,
+            AgentRequests attributes, TurnRelay turns, BiConsumer<Session<RgReply, RgEvent>, RgRequest> orders,
             Supplier<CallLimits> limits) {
         this.orders = orders;
         this.limits = limits;
         this.attributes = attributes;
+        this.turns = turns;
         this.eventQueue = eventQueue;
         this.predictor = predictor;
         this.checks = checks;
@@ -84,6 +88,8 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
             case RgRequest.ValueQuery(var node, var name) ->
                     session.reply(id, new RgReply.Value(attributes.value(node, name)));
             case RgRequest.SetValue write -> set(session, id, write);
+            case RgRequest.AskTurn _ when !turns.isUnderstood() -> session.refuse(id, Refused.UNKNOWN);
+            case RgRequest.AskTurn(var node, var turn) -> ask(session, id, node, turn);
             default -> {
                 if (request instanceof RgRequest.Subscribe) {
                     subscribers.add(session);
@@ -97,12 +103,20 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
         return switch (request) {
             // A preview runs agents for their metadata. It shows values of cluster.conf, as attributes and limits may.
             case RgRequest.Act _, RgRequest.SetLock _, ServiceOrder _, RgRequest.SetValue _, RgRequest.EffectQuery _,
-                    RgRequest.ValueQuery _, RgRequest.LimitsQuery _ -> true;
+                    RgRequest.ValueQuery _, RgRequest.LimitsQuery _, RgRequest.AskTurn _ -> true;
             case RgRequest.ServicesQuery _, RgRequest.ManagersQuery _, RgRequest.LockQuery _,
                     RgRequest.ExplainQuery _, RgRequest.AgreedQuery _, RgRequest.Subscribe _,
                     RgRequest.InstancesQuery _, RgRequest.SnapshotQuery _, RgRequest.FactsQuery _,
                     RgRequest.ResourcesQuery _ -> false;
         };
+    }
+
+    private void ask(Session<RgReply, RgEvent> session, long id, String node, Turn turn) {
+        try {
+            session.reply(id, new RgReply.TurnAnswer(turns.ask(node, turn)));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void set(Session<RgReply, RgEvent> session, long id, RgRequest.SetValue write) {

@@ -43,6 +43,7 @@ import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.MainProcesses;
 import org.quorate.rgmanager.watch.ServiceProofs;
 import org.quorate.system.Rebooter;
+import org.quorate.walk.WalkProcesses;
 import org.quorate.wire.Hello;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.ReadOnlyServer;
@@ -100,7 +101,8 @@ public final class Rgmanager {
         try {
             int self = cman.status().nodeId();
             loop.set(new ServicesLoop(self, before, new PredictorProcess(context.paths(), PredictorProcess.PATIENT),
-                    new EventRecorder(context.paths()), PeakReports.open(context.paths(), "rgmanager")));
+                    new EventRecorder(context.paths()), PeakReports.open(context.paths(), "rgmanager"),
+                    new WalkProcesses(context.paths())::take));
             var locks = locks();
             var active = new ActiveMark(context.paths());
             boolean cleanAll = active.set(left) && !options.noInit();

@@ -2,6 +2,7 @@ package org.quorate.rgmanager;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -35,6 +36,7 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.drill.DriverStarter;
+import org.quorate.rgmanager.drill.TurnRelay;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.CallLimits;
@@ -56,6 +58,7 @@ final class ServicesLoop implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(ServicesLoop.class);
     private static final Logger KNOWN = ClassicLines.logger();
     private static final int MILLIS = 1000;
+    private static final Duration TURN_PATIENCE = Duration.ofSeconds(2);
     /** An orderly end takes as long as services take to stop; this is for those that never do. */
     private static final int END_MINUTES = 60;
 
@@ -68,6 +71,7 @@ final class ServicesLoop implements Closeable {
     private final CountDownLatch ended = new CountDownLatch(1);
     /** No service waits for a disk. */
     private final WriteQueue files = WriteQueue.open("rgmanager-files", WriteQueue.LIMIT, LOG::error);
+    private final TurnRelay turns;
     private final GroupOutbox outbox = new GroupOutbox(this::send, Clock.MONOTONIC);
     private final EventRecorder recorder;
     private final PeakReports peaks;
@@ -105,7 +109,7 @@ final class ServicesLoop implements Closeable {
             Rebooter node, DumpFile dump, DiskList disks, DriverStarter walks, BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
-            PeakReports peaks) {
+            PeakReports peaks, TurnRelay.Script script) {
         this.recorder = recorder;
         this.peaks = peaks;
         limits = new CallLimits(configuration);
@@ -113,7 +117,9 @@ final class ServicesLoop implements Closeable {
         core = new Services(self, configuration, clock.now(), System.currentTimeMillis() / MILLIS);
         loop = new CoreLoop<>("services", core::on, this::carryOut, clock);
         loop.afterEachEvent(() -> outbox.eventHandled(loop.hasBacklog()));
-        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests, this::recordOrder,
+        turns = new TurnRelay(self, script, (epoch, message) -> links.cman().group().broadcast(epoch, message),
+                TURN_PATIENCE);
+        localRequests = new LocalRequests(this::tell, predictor, checks, agentRequests, turns, this::recordOrder,
                 () -> limits);
     }
 
@@ -131,6 +137,10 @@ final class ServicesLoop implements Closeable {
             limits = new CallLimits(next);
         } else if (event instanceof ServicesEvent.EpochInstalled(var epoch)) {
             outbox.installed(epoch);
+            turns.installed(epoch);
+        } else if (event instanceof ServicesEvent.Told(_, int from, GroupMessage.OfTurn message)) {
+            turns.heard(from, message);
+            return;
         }
         loop.tell(event);
     }

@@ -1,27 +1,31 @@
 package org.quorate.walk;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.Turn;
 import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.system.PrivateLock;
 import org.quorate.system.ProcessOwner;
 
-/** The two processes that a walk may have on this node. The script {@link #SCRIPT} starts both. */
+/** The processes that a walk may have on this node. The script {@link #SCRIPT} starts them. */
 public record WalkProcesses(Paths paths) {
     /** The script, in the installed tree. */
     public static final String SCRIPT = "/usr/lib/quorate/walk";
     /** The word of {@code quorate} that runs the driver, and the name of its lock on this node. */
     public static final String DRIVER = "walk-driver";
-    /** The attribute of a node by which the driver asks it for its part of a step. */
+    /** The attribute of a node by which a driver asks it for its part of a step, beside release 0.6.0. */
     public static final String TURN = WalkNote.ATTRIBUTE + "-turn";
     /** The attribute by which that node answers. */
     public static final String ANSWER = WalkNote.ATTRIBUTE + "-answer";
@@ -33,9 +37,28 @@ public record WalkProcesses(Paths paths) {
         start("drive");
     }
 
-    /** Starts the process that does this node's part of each step. */
+    /** Starts the process that removes a patch's files at its end, and takes the turns that come as attributes. */
     public void startServer() throws IOException, InterruptedException {
         start("serve");
+    }
+
+    /** Takes a turn, and returns the line that says how far it has come. */
+    public String take(Turn turn) throws IOException, InterruptedException {
+        var command = new ArrayList<>(List.of("/bin/sh", paths.at(SCRIPT).toString()));
+        command.addAll(switch (turn.mode()) {
+            case LOOK -> List.of("answer");
+            case BEGIN -> List.of("take", "0");
+            case AWAIT -> List.of("take", Long.toString(Turn.WAIT.toSeconds()));
+        });
+        command.addAll(List.of(turn.words().split(" ")));
+        var line = new ByteArrayOutputStream();
+        var script = ChildProcess.start(new ProcessBuilder(command).redirectInput(Path.of("/dev/null").toFile())
+                .redirectError(Redirect.DISCARD));
+        script.copyOutputTo(line);
+        if (script.await(START_LIMIT).isEmpty()) {
+            throw new IOException("'" + SCRIPT + "' does not answer");
+        }
+        return line.toString(StandardCharsets.US_ASCII).strip();
     }
 
     private void start(String role) throws IOException, InterruptedException {

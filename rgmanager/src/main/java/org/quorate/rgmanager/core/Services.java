@@ -399,6 +399,7 @@ public final class Services {
                 orders.delivered(write.attribute());
                 LastRelease.messageIn(write.attribute()).ifPresent(meant -> readiness.heard(from, meant));
             }
+            case GroupMessage.OfTurn _ -> throw new AssertionError("TurnRelay takes this message");
             case GroupMessage.OfReadiness round -> readiness.heard(from, round);
             case GroupMessage.ShutDown(var nodes) -> {
                 if (shutdown.heard(nodes)) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.protocol.rgmanager.Turn;
 import org.quorate.wire.server.ReadOnlyServer;
 
 /** All that a user other than root may ask the daemons. A new request is refused until it is listed here. */
@@ -39,7 +40,9 @@ class StatusAccessTest {
     }
 
     private static Object example(Class<?> type) throws ReflectiveOperationException {
-        if (!type.isRecord()) {
+        if (type == Turn.class) {
+            return new Turn(Turn.Mode.LOOK, "1 1 run");
+        } else if (!type.isRecord()) {
             return type.isEnum() ? type.getEnumConstants()[0] : Map.of(int.class, 1, long.class, 1L, boolean.class,
                     true, String.class, "a:b", List.class, List.of(), Map.class, Map.of(), byte[].class, new byte[0])
                     .get(type);

@@ -113,4 +113,7 @@ public sealed interface RgReply {
 
     /** The limits of the agents' calls. */
     record Limits(int version, List<Limit> all) implements RgReply, LimitsInForce {}
+
+    /** The node's line about its turn; empty if the turn has not begun, or the node does not answer. */
+    record TurnAnswer(String line) implements RgReply {}
 }

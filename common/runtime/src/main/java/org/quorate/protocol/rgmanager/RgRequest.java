@@ -8,7 +8,7 @@ import org.quorate.wire.Asks;
 public sealed interface RgRequest permits RgRequest.ServicesQuery, RgRequest.AgreedQuery, RgRequest.ManagersQuery,
         RgRequest.InstancesQuery, RgRequest.SnapshotQuery, RgRequest.LockQuery, RgRequest.SetLock, RgRequest.Act,
         RgRequest.EffectQuery, RgRequest.ExplainQuery, RgRequest.Subscribe, RgRequest.FactsQuery, RgRequest.ValueQuery,
-        RgRequest.SetValue, RgRequest.ResourcesQuery, RgRequest.LimitsQuery, ServiceOrder {
+        RgRequest.SetValue, RgRequest.ResourcesQuery, RgRequest.LimitsQuery, RgRequest.AskTurn, ServiceOrder {
     /** Asks for {@link RgReply.Services}. */
     record ServicesQuery() implements RgRequest, Asks<RgReply.Services> {}
 
@@ -73,4 +73,7 @@ public sealed interface RgRequest permits RgRequest.ServicesQuery, RgRequest.Agr
 
     /** Asks for the limits that these calls would get now. */
     record LimitsQuery(List<Timed> calls) implements RgRequest, Asks<RgReply.Limits> {}
+
+    /** Passes a turn on to a node's manager. It is refused as unknown while a member's release lacks the message. */
+    record AskTurn(String node, Turn turn) implements RgRequest, Asks<RgReply.TurnAnswer> {}
 }

@@ -8,6 +8,7 @@ import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Turn;
 import org.quorate.protocol.rgmanager.TypedDecision;
 import org.quorate.rgmanager.core.attribute.AttributeReport;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -243,6 +244,15 @@ public sealed interface GroupMessage {
 
     /** The sender has tested, and has written its findings. */
     record ReadinessAnswered(String round) implements OfReadiness {}
+
+    /** A message between the driver of a drill or patch and one node. The shells exchange these without the cores. */
+    sealed interface OfTurn extends GroupMessage {}
+
+    /** The node with this id is to take a turn. */
+    record TurnAsked(int to, long id, Turn turn) implements OfTurn {}
+
+    /** Answers {@link TurnAsked}. */
+    record TurnAnswered(int to, long id, String line) implements OfTurn {}
 
     /** The sender's manager ends: nothing is to be started there any more. */
     record Exiting() implements GroupMessage {}

@@ -180,7 +180,7 @@ public final class RequestRouter {
                 context.tell(new GroupMessage.LockStarts(locked));
             }
             case RgRequest.EffectQuery _, RgRequest.FactsQuery _, RgRequest.ResourcesQuery _, RgRequest.LimitsQuery _,
-                    RgRequest.ValueQuery _, RgRequest.SetValue _, ServiceOrder _ ->
+                    RgRequest.ValueQuery _, RgRequest.SetValue _, RgRequest.AskTurn _, ServiceOrder _ ->
                     throw new AssertionError("LocalRequests deals with this request itself");
             case RgRequest.Act act when !ready -> answer(client, notReady());
             case RgRequest.Act act when context.configuration().replicated().isInstance(act.service())

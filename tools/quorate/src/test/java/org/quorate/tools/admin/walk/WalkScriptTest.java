@@ -36,8 +36,12 @@ class WalkScriptTest {
     }
 
     private Process work(String... turn) throws IOException {
-        var builder = new ProcessBuilder(Stream.concat(Stream.of("sh", SCRIPT.toString(), "work", "7", "1"),
-                Stream.of(turn)).toList()).redirectError(ProcessBuilder.Redirect.DISCARD);
+        return script(Stream.concat(Stream.of("work", "7", "1"), Stream.of(turn)).toArray(String[]::new));
+    }
+
+    private Process script(String... words) throws IOException {
+        var builder = new ProcessBuilder(Stream.concat(Stream.of("sh", SCRIPT.toString()), Stream.of(words)).toList())
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.environment().put("QUORATE_ROOT", root.toString());
         return builder.start();
     }
@@ -70,6 +74,17 @@ class WalkScriptTest {
 
         assertThat(root.resolve("runs")).hasContent("7");
         assertThat(root.resolve("var/log/cluster/patch.log")).content().endsWith("\nsaid\n");
+    }
+
+    @Test
+    void aTurnBeginsOnceHoweverOftenItIsTaken() throws Exception {
+        leave("only-if", "echo asked >> runs; exit 1");
+
+        var takers = List.of(script("take", "30", "7", "1", "only-if"), script("take", "30", "7", "1", "only-if"));
+
+        assertThat(takers).map(WalkScriptTest::statusOf).map(String::strip).containsOnly("7 1 only-if 1");
+        assertThat(statusOf(script("answer", "7", "1", "only-if")).strip()).isEqualTo("7 1 only-if 1");
+        assertThat(root.resolve("runs")).hasContent("asked");
     }
 
     @Test
