@@ -40,12 +40,10 @@ final class MethodTrial implements AutoCloseable {
 
     /** Returns why the method has failed, if it has. */
     Optional<String> run() throws InterruptedException {
-        long began = System.currentTimeMillis();
         if (action.fence(context.paths(), List.of(Integer.parseInt(context.step().subject()) - 1), hits::add)
                 != FenceAction.Result.SUCCESS) {
             return Optional.of(reasons.getLast());
         }
-        context.watch().reset(context.step().node(), began);
         return Optional.empty();
     }
 

@@ -29,8 +29,7 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
     private static final Duration RECORDING = Duration.ofMillis(300);
 
     private StepContext contextOf(int index) throws IOException {
-        watch.stepEnded();
-        return new StepContext(ActiveConfig.read(paths), ledger, index, watch);
+        return new StepContext(ActiveConfig.read(paths), ledger, index);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.quorate.walk.WalkStep;
  *
  * @param active the cluster.conf at its beginning
  */
-record StepContext(ActiveConfig active, Ledger ledger, int index, OutageWatch watch) {
+record StepContext(ActiveConfig active, Ledger ledger, int index) {
     Paths paths() {
         return active.paths();
     }

@@ -76,28 +76,6 @@ class ReportTest {
     }
 
     @Test
-    void theOutageOfACrashCountsFromTheReset() {
-        watch.changed(WEB, "a", 0);
-        watch.changed("service:mail", "b", 0);
-        watch.reset("a", 1000);
-        watch.changed(WEB, "", 9000);
-        watch.changed(WEB, "b", 9500);
-
-        assertThat(journal.outages(20_000)).containsExactly(new Outage(WEB, "a", "b", 1000, 9500));
-    }
-
-    @Test
-    void aResetThatHasHitNothingMakesNoOutage() {
-        watch.changed(WEB, "a", 0);
-        watch.reset("a", 1000);
-        watch.stepEnded();
-        watch.changed(WEB, "", 9000);
-        watch.changed(WEB, "b", 9500);
-
-        assertThat(journal.outages(20_000)).containsExactly(new Outage(WEB, "a", "b", 9000, 9500));
-    }
-
-    @Test
     void theRecordOfEventsCorrectsAndCompletesTheOutages() {
         watch.changed(WEB, "a", 0);
         watch.changed(WEB, "", 9000);
