@@ -99,11 +99,13 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
                     : loop.status().resources().shared(members()));
             case MemberRequest.TestFencing() when !root ->
                     session.refuse(id, new Refused("EPERM", "only root may test the fence devices"));
-            case MemberRequest.TestDraft _, MemberRequest.ChangeQuery _, CcsRequest.PeaksSeen _ when !root ->
+            case MemberRequest.TestDraft _, MemberRequest.ChangeQuery _, CcsRequest.PeaksSeen _,
+                    CcsRequest.LacksQuery _ when !root ->
                     session.refuse(id, new Refused("EPERM", "only root may do that"));
             case MemberRequest.TestFencing() -> session.reply(id, loop.status().testFencing(members()));
             case MemberRequest.TestDraft draft -> session.reply(id, loop.status().testDraft(members(), draft));
             case MemberRequest.ChangeQuery query -> session.reply(id, loop.status().changes().forward(query));
+            case CcsRequest.LacksQuery query -> session.reply(id, loop.status().lacks(query));
             case CcsRequest.PeaksSeen(var peaks) -> {
                 loop.status().margins().record().add(peaks);
                 session.reply(id, new MemberReply.MarginsKept(Margins.NONE));

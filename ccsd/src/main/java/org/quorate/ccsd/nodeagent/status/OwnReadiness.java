@@ -62,6 +62,7 @@ final class OwnReadiness {
     private final String node;
     private final MissingPrograms programs;
     private final AgentReadiness agents;
+    private final ServiceLacks lacks;
     private final EssentialsLookup essentials;
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
@@ -78,7 +79,12 @@ final class OwnReadiness {
         this.keyProblem = keyProblem;
         programs = MissingPrograms.of(paths);
         agents = new AgentReadiness(paths, node);
+        lacks = new ServiceLacks(paths, node, agents);
         essentials = EssentialsLookup.ofNode(node, LOOKUP_LIMIT);
+    }
+
+    ServiceLacks lacks() {
+        return lacks;
     }
 
     void prepare(ClusterConfig config) {

@@ -15,6 +15,7 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.protocol.ccs.CcsPeerReply;
 import org.quorate.protocol.ccs.CcsPeerRequest;
 import org.quorate.protocol.ccs.CcsReply;
+import org.quorate.protocol.ccs.CcsRequest;
 import org.quorate.protocol.ccs.DraftTest;
 import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.MemberReply;
@@ -85,6 +86,11 @@ public final class StatusQueries {
             outlined = now.candidate().digest();
         }
         return outline;
+    }
+
+    /** This node's answer to its rgmanager. */
+    public CcsReply.Lacks lacks(CcsRequest.LacksQuery query) {
+        return own.lacks().test(active.get().config(), query);
     }
 
     /** This node's answer to a member. */

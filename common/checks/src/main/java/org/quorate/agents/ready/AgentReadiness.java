@@ -34,8 +34,7 @@ public final class AgentReadiness {
     private final Paths paths;
     private final String node;
     private final AgentTraits.Cache traits = new AgentTraits.Cache();
-    private final QuestionProcesses processes = new QuestionProcesses(AGENT_LIMIT);
-    private final QuestionQueue queue = new QuestionQueue(processes);
+    private final QuestionQueue queue = new QuestionQueue(new QuestionProcesses(AGENT_LIMIT));
     /** Held by the thread that makes a plan, so a hung file system costs one thread. */
     private final Semaphore planning = new Semaphore(1, true);
 
@@ -104,7 +103,8 @@ public final class AgentReadiness {
     }
 
     /**
-     * New answers for the services with these full names. This can hang with a file system.
+     * New answers for the services with these full names, which later reports have too. This can hang with a file
+     * system.
      *
      * @param others whether the first few questions about the other services are asked too
      */
@@ -116,7 +116,7 @@ public final class AgentReadiness {
                 .collect(Collectors.partitioningBy(use -> services.contains(use.service())));
         var plan = new QuestionPlan(Stream.concat(named.get(true).stream(),
                 named.get(false).stream().limit(others ? QuestionQueue.MOST_AHEAD : 0)).toList(), all.mounts());
-        var own = new QuestionQueue(processes);
+        var own = queue.overtaking();
         own.submit(plan, QuestionQueue.Choice.ALL);
         own.awaitFresh(deadline);
         var report = report(plan, own);

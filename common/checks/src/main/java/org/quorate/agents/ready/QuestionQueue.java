@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ final class QuestionQueue {
     static final int MOST_AHEAD = 50;
 
     private final QuestionProcesses processes;
+    private final Optional<QuestionQueue> parent;
     private final AnswerCache cache = new AnswerCache(now());
     private final LinkedHashSet<Question> waiting = new LinkedHashSet<>();
     /** One for each worker. */
@@ -29,7 +31,17 @@ final class QuestionQueue {
     enum Choice { FIRST_NEW, DUE, ALL }
 
     QuestionQueue(QuestionProcesses processes) {
+        this(processes, Optional.empty());
+    }
+
+    private QuestionQueue(QuestionProcesses processes, Optional<QuestionQueue> parent) {
         this.processes = processes;
+        this.parent = parent;
+    }
+
+    /** A queue for questions that must not wait behind these. This one keeps their answers too. */
+    QuestionQueue overtaking() {
+        return new QuestionQueue(processes, Optional.of(this));
     }
 
     static Moment now() {
@@ -80,8 +92,13 @@ final class QuestionQueue {
         }
     }
 
-    private synchronized void finish(Question question, Answer answer, Moment began) {
+    private synchronized void keep(Question question, Answer answer, Moment began) {
         cache.store(question, answer, began, now());
+        parent.ifPresent(other -> other.keep(question, answer, began));
+    }
+
+    private synchronized void finish(Question question, Answer answer, Moment began) {
+        keep(question, answer, began);
         running.remove(question);
         notifyAll();
         startWorkers();

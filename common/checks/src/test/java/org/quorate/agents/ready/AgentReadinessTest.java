@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +63,19 @@ class AgentReadinessTest {
                 <service name='disk' with='s'><drbd/></service><service name='s' %s>%s</service></rm></cluster>"""
                 .formatted(attributes, resources.replace("<T ", "<ocf name='o' provider='p' type='T' "))
                 .getBytes(StandardCharsets.UTF_8)).root().orElseThrow();
+    }
+
+    @Test
+    void aTestForPlacementRenewsTheAnswerOfTheCheck() throws Exception {
+        var gone = root.resolve("gone");
+        var cluster = cluster("", "<systemd name='u' do='echo asked >> " + root.resolve("asked") + "; [ ! -e " + gone
+                + " ] || { echo lacks unit; exit 5; }'/>");
+        Files.createFile(gone);
+
+        assertThat(text(readiness.ofServices(cluster, Set.of("service:s"), false, LIMIT))).isEqualTo("unit");
+
+        assertThat(text(readiness.latest(cluster, LIMIT))).contains("unit");
+        assertThat(root.resolve("asked")).hasContent("asked");
     }
 
     private static String text(AgentReadiness.Report report) {

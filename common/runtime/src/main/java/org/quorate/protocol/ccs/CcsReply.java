@@ -1,10 +1,11 @@
 package org.quorate.protocol.ccs;
 
 import java.util.List;
+import java.util.Map;
 
 /** A reply from ccsd. */
 public sealed interface CcsReply permits CcsReply.Reloaded, CcsReply.Status, CcsReply.DryRunEnded, CcsReply.Nodes,
-        CcsReply.History, CcsReply.KeyChanged, CcsReply.Probes, MemberReply {
+        CcsReply.History, CcsReply.KeyChanged, CcsReply.Probes, CcsReply.Lacks, MemberReply {
     /** What is in force after a reload, or the update that it has made. */
     sealed interface Reloaded extends CcsReply {}
 
@@ -128,4 +129,7 @@ public sealed interface CcsReply permits CcsReply.Reloaded, CcsReply.Status, Ccs
             members = List.copyOf(members);
         }
     }
+
+    /** Why this node is not ready, for each service for which it is not. */
+    record Lacks(Map<String, String> why) implements CcsReply {}
 }

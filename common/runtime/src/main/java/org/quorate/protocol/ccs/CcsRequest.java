@@ -9,7 +9,7 @@ import org.quorate.wire.Asks;
 public sealed interface CcsRequest permits CcsRequest.DocumentQuery, CcsRequest.JoinQuery, CcsRequest.Subscribe,
         CcsRequest.StatusQuery, CcsRequest.Update, CcsRequest.Reload, CcsRequest.DryRun, CcsRequest.NodesQuery,
         CcsRequest.HistoryQuery, CcsRequest.VersionQuery, CcsRequest.ChangeKey, CcsRequest.OutlineQuery,
-        CcsRequest.ProbesQuery, CcsRequest.PeaksSeen, CcsRequest.EventsQuery, MemberRequest {
+        CcsRequest.ProbesQuery, CcsRequest.PeaksSeen, CcsRequest.EventsQuery, CcsRequest.LacksQuery, MemberRequest {
     /** Asks for the configuration in force: {@link CcsReply.Document}. */
     record DocumentQuery() implements CcsRequest, Asks<CcsReply.Document> {}
 
@@ -110,4 +110,12 @@ public sealed interface CcsRequest permits CcsRequest.DocumentQuery, CcsRequest.
             service = service == null ? "" : service;
         }
     }
+
+    /**
+     * Has this node tested afresh for the services with these full names.
+     *
+     * @param survey whether the others are tested too, as far as that is cheap
+     */
+    record LacksQuery(List<String> services, boolean survey, long limitMillis)
+            implements CcsRequest, Asks<CcsReply.Lacks> {}
 }
