@@ -1,11 +1,13 @@
 package org.quorate.conga.luci;
 
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.eclipse.jetty.http.HttpStatus;
 import org.quorate.config.edit.ClusterDefaults;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.validation.ClusterValidation;
@@ -18,11 +20,13 @@ import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
+import org.quorate.conga.node.NameQuery;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.NodeStatus;
 import org.quorate.conga.node.Operation;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
+import org.quorate.setup.NameView;
 
 /** The routes that enrol agents, create and import clusters, and add or replace their machines. */
 final class MembershipApi {
@@ -99,6 +103,9 @@ final class MembershipApi {
                 }
             }
         }
+        if (!wanted.startLater()) {
+            requireNames(call, wanted.agents());
+        }
         var cluster = clusters.add(new Registration(wanted.name(), wanted.agents()));
         var key = NodeConfiguration.newKey();
         for (String node : wanted.agents().keySet()) {
@@ -108,14 +115,32 @@ final class MembershipApi {
             if (wanted.fenceAgents()) {
                 cluster.on(node).start(new Operation("install", "fence-agents", ""), call.user());
             }
-            if (!wanted.startLater()) {
-                cluster.on(node).start(new Operation("join", node, ""), call.user());
-            }
             if (wanted.atBoot()) {
                 cluster.on(node).start(new Operation("boot-on", node, ""), call.user());
             }
         }
+        if (!wanted.startLater()) {
+            new JointCommand(cluster, "start", List.copyOf(wanted.agents().keySet()), call.user()).run();
+        }
         return cluster.state();
+    }
+
+    /** The test of {@code quorate setup}. A ricci of release 0.6.0 does not take part in it. */
+    private void requireNames(Exchange call, Map<String, RicciClient.Address> agents) throws IOException {
+        var query = new NameQuery(List.copyOf(agents.keySet()));
+        var views = new LinkedHashMap<String, NameView>();
+        for (var node : agents.entrySet()) {
+            try (var agent = proven(call, node.getValue())) {
+                views.put(node.getKey(), agent.send("POST", "names", query, NameView.class));
+            } catch (ApiException refused) {
+                if (refused.status() != HttpStatus.NOT_FOUND_404) {
+                    throw refused;
+                }
+            }
+        }
+        NameView.problems(views, List::of).stream().findFirst().ifPresent(problem -> {
+            throw ApiException.conflict(problem);
+        });
     }
 
     static ConfigText initial(NewCluster wanted) {

@@ -14,6 +14,7 @@ import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.node.Inventory;
 import org.quorate.conga.node.ManagedNode;
+import org.quorate.conga.node.NameQuery;
 import org.quorate.conga.node.NodeAgents;
 import org.quorate.conga.node.NodeConfiguration;
 import org.quorate.conga.node.Predictions;
@@ -52,6 +53,7 @@ final class AgentApi implements Router.Endpoint {
         router.action("GET", "/metrics", Access.READ, call -> call.send(200, PrometheusTextFormatWriter.CONTENT_TYPE,
                 Metrics.text(Metrics.of(node.status().readPredicted(), node.status().links(), margins()))));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
+        router.add("POST", V1 + "names", Access.FULL, call -> call.body(NameQuery.class).answer());
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
         router.add("POST", V1 + "tasks", Access.FULL, this::startTask);
         router.add("GET", V1 + "tasks/{id}", Access.READ, call -> node.tasks().poll(call.parameter("id")));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.network.ArbiterAddress;
+import org.quorate.setup.NameView;
 import org.quorate.tools.admin.remote.NodeShell;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.wire.arbiter.ArbiterKey;
@@ -53,10 +54,10 @@ record ArbiterFacts(NodeFacts host) {
         }
         var problems = new ArrayList<String>();
         for (var node : preflight.nodes()) {
-            String address = node.resolved(host.node());
+            String address = node.names().addressOf(host.node());
             if (address.isEmpty()) {
                 problems.add(node + ": " + host + " does not resolve; correct /etc/hosts or DNS");
-            } else if (Preflight.isLoopback(address) || node.hasAddress(address)) {
+            } else if (NameView.isLoopback(address) || node.names().has(address)) {
                 problems.add(node + ": the arbiter " + host + " is this node; name a machine outside the cluster");
             }
         }

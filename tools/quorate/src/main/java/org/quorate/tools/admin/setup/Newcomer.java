@@ -49,7 +49,7 @@ public record Newcomer(String node, List<String> members, byte[] configuration, 
         var facts = inspect().nodes().getLast();
         var old = NodeFacts.parse(former, steps.runOn(List.of(former), NodeFacts.script(List.of(former)), "")
                 .getFirst().getValue().out());
-        if (!old.hasAddress(facts.resolved(node))) {
+        if (!old.names().has(facts.names().addressOf(node))) {
             steps.require(List.of(node + " is not a name of " + former + "; correct /etc/hosts or DNS"));
         }
     }

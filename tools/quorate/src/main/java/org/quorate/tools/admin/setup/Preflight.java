@@ -12,6 +12,7 @@ import org.quorate.config.QuorumDiskConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.Schema;
+import org.quorate.setup.NameView;
 import org.quorate.system.Version;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.wire.arbiter.ArbiterKey;
@@ -47,30 +48,9 @@ record Preflight(ClusterPlan plan, List<NodeFacts> nodes) {
     }
 
     List<String> nameProblems() {
-        return nodes.stream().flatMap(node -> nodes.stream().flatMap(peer -> plan.namesOf(peer.node()).stream()
-                .flatMap(name -> nameProblem(node, peer, name).stream()
-                        .map(problem -> node + ": " + name + " " + problem + "; correct /etc/hosts or DNS")))).toList();
-    }
-
-    private Optional<String> nameProblem(NodeFacts node, NodeFacts peer, String name) {
-        String address = node.resolved(name);
-        String peersOwn = peer.resolved(name);
-        if (address.isEmpty()) {
-            return Optional.of("does not resolve");
-        } else if (isLoopback(address)) {
-            return Optional.of("resolves to the loopback address " + address);
-        } else if (!peer.hasAddress(address)) {
-            return Optional.of("resolves to " + address + ", which is not an address of " + peer);
-        } else if (node != peer && node.hasAddress(address)) {
-            return Optional.of("resolves to " + address + ", which is an address of " + node);
-        } else if (!address.equals(peersOwn) && !peersOwn.isEmpty() && !isLoopback(peersOwn)) {
-            return Optional.of("resolves to " + address + ", but to " + peersOwn + " on " + peer);
-        }
-        return Optional.empty();
-    }
-
-    static boolean isLoopback(String address) {
-        return address.startsWith("127.") || address.startsWith("::ffff:127.") || address.equals("::1");
+        var views = new LinkedHashMap<String, NameView>();
+        nodes.forEach(node -> views.put(node.node(), node.names()));
+        return NameView.problems(views, plan::namesOf);
     }
 
     /** All nodes that have a key must have the same. */
