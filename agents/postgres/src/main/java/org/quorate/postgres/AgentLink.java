@@ -34,8 +34,8 @@ import org.quorate.time.Moment;
  * needs root or rgmanager.
  *
  * <p>The agent sends {@code call TOKEN ACTION INSTANCES FORMER_PASSWORD [CANDIDATE]}. The current password and two
- * attributes precede that as {@code password TEXT}, {@code settings TEXT} and {@code rules TEXT}, which a supervisor of
- * release 0.4.0 ignores. So does {@code allowed NODE...}. The supervisor replies with
+ * attributes precede that as {@code password TEXT}, {@code settings TEXT} and {@code rules TEXT}, and so does
+ * {@code allowed NODE...}. The supervisor replies with
  * {@code begin TOKEN}, and at last with {@code end RESULT PID [WHY]}. In between it may send {@code alive} and
  * {@code log LEVEL TEXT}, and these requests, which the agent answers with any lines and then {@code done STATUS}:
  * {@code read}, {@code put NODE ATTRIBUTE [VALUE]}, {@code store RECORD}, {@code archive RECORD},

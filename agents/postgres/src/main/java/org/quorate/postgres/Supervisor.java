@@ -40,7 +40,7 @@ public final class Supervisor {
         var agent = new AgentLink(resource.name(), System.in, new FileOutputStream(FileDescriptor.out));
         var loop = new CallLoop(resource, agent);
         loop.openRolePort();
-        // The agent of an older release knows nothing of this process, and only removes that file when it stops.
+        // The agent removes that file when it stops, also if it cannot reach this process.
         do {
             for (var call = agent.awaitCall(IDLE); call.isPresent(); call = agent.awaitCall(IDLE)) {
                 loop.serve(call.get());

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * {@code FD_ALL3} it is one of them.
  *
  * <p>The padding of a beat has its sender's token timeout in milliseconds, then what {@link LinkStatus} says. A
- * {@link Farewell} has the header of a beat, and only the number of a view; older releases ignore it as too small.
+ * {@link Farewell} has the header of a beat, and only the number of a view.
  */
 final class Heartbeats extends FailureDetection {
     /** Losing a few is no failure. */

@@ -9,7 +9,7 @@ import java.util.Map;
  * The margins of a cluster.
  *
  * @param all        one for each timed thing, the tightest first
- * @param unanswered the members whose records are missing, as are those of an earlier release
+ * @param unanswered the members whose records are missing
  */
 public record Margins(List<Margin> all, List<String> unanswered) {
     /** Nothing is known. */

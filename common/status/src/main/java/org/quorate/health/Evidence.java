@@ -26,10 +26,9 @@ public record Evidence(List<String> configured, Map<String, String> causes, List
         List<PassedTest> passedTests) {
     /** The time of the tests in a cluster without fence devices that can be tested. */
     public static final long NO_DEVICES = -1;
-    /** What a ricci of release 0.2.0 tells. */
+    /** No evidence at all. */
     public static final Evidence NONE = new Evidence(List.of(), Map.of(), List.of());
 
-    /** A ricci of release 0.3.0 sends only the first three. */
     public Evidence {
         waits = waits == null ? List.of() : waits;
         accepted = accepted == null ? List.of() : accepted;

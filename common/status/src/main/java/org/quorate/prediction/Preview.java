@@ -24,7 +24,7 @@ import org.quorate.votes.PredictionVotes;
 public record Preview(List<PredictionVotes> votes, List<ServiceChange> services, List<String> remarks,
         String unknown, List<Supervision> pauses, boolean fails, List<Postponed> postponed, List<String> risks,
         List<SwitchoverLoss> losses, List<Hazard.Kind> riskKinds) {
-    /** A node of release 0.5.0 sends no losses, and one of 0.6.0 no kinds. */
+    /** A node of release 0.6.0 sends no kinds. */
     public Preview {
         riskKinds = riskKinds == null ? List.of() : riskKinds;
         losses = losses == null ? List.of() : losses;

@@ -7,7 +7,7 @@ import org.quorate.postgres.core.fact.LoginReport;
 
 /**
  * The rules for {@code role_port}. Each instance publishes its own port, since a change of cluster.conf reaches one
- * instance at a time. One of release 0.5.0 publishes none, and is not asked.
+ * instance at a time. One that publishes none is not asked.
  */
 public record RolePorts(ClusterView view) {
     /** The stamp of a report. It changes with the server's, so that the others ask again after a reload. */

@@ -66,16 +66,16 @@ class AgentReadinessTest {
     }
 
     @Test
-    void aTestForPlacementRenewsTheAnswerOfTheCheck() throws Exception {
-        var gone = root.resolve("gone");
-        var cluster = cluster("", "<systemd name='u' do='echo asked >> " + root.resolve("asked") + "; [ ! -e " + gone
-                + " ] || { echo lacks unit; exit 5; }'/>");
-        Files.createFile(gone);
+    void theCheckKnowsWhatATestForPlacementHasFound() throws Exception {
+        var cluster = cluster("", "<fs do='while [ -e $QUORATE_ROOT/hang ]; do sleep 0.05; done; echo lacks disk;"
+                + " exit 5'/>");
+        assertThat(text(readiness.ofServices(cluster, Set.of("service:s"), false, LIMIT))).isEqualTo("disk");
+        var hang = Files.createFile(root.resolve("hang"));
 
-        assertThat(text(readiness.ofServices(cluster, Set.of("service:s"), false, LIMIT))).isEqualTo("unit");
+        var report = readiness.latest(cluster, Duration.ofSeconds(5));
 
-        assertThat(text(readiness.latest(cluster, LIMIT))).contains("unit");
-        assertThat(root.resolve("asked")).hasContent("asked");
+        Files.delete(hang);
+        assertThat(text(report)).isEqualTo("disk");
     }
 
     private static String text(AgentReadiness.Report report) {

@@ -41,7 +41,7 @@ public record Holdings(List<String> sole, List<String> copied, List<String> unlo
         return "postgres-" + resource + "-holdings";
     }
 
-    /** Empty for an instance of release 0.5.0, which publishes none, and for a damaged text. */
+    /** Empty for a missing or damaged text. */
     public static Optional<Holdings> parse(String text) {
         var parts = FORM.matcher(text);
         try {

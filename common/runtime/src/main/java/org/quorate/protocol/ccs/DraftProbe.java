@@ -13,7 +13,6 @@ import java.util.List;
 public record DraftProbe(String node, String path, int exitCode, String identity) {
     public static final int TIMED_OUT = -1;
 
-    /** Release 0.5.0 sends no identity. */
     public DraftProbe {
         identity = identity == null ? "" : identity;
     }

@@ -209,7 +209,7 @@ public sealed interface CmanReply {
 
     /** The nodes that an override has left out, and those that one would leave out now; at most one of each stage. */
     record Exclusions(List<Exclusion> all) implements CmanReply {
-        /** No override is a risk, or cmand is too old to tell. */
+        /** No override is a risk. */
         public static final Exclusions NONE = new Exclusions(List.of());
 
         public Exclusions {

@@ -67,13 +67,13 @@ public record Sighting(ServiceName service, int node, Kind kind, String resource
         }
     }
 
-    /** Release 0.5.0 sends neither of the last two. */
+    /** One that release 0.5.0 has stored has neither of the last two. */
     public Sighting {
         credence = credence == null ? Credence.FULL : credence;
         found = Collections.unmodifiableSortedMap(found == null ? new TreeMap<>() : new TreeMap<>(found));
     }
 
-    /** A sighting as release 0.5.0 knows it. */
+    /** A sighting that is fully believed, and has no identities. */
     public Sighting(ServiceName service, int node, Kind kind, String resource, long since, int version, String output) {
         this(service, node, kind, resource, since, version, output, Credence.FULL, null);
     }

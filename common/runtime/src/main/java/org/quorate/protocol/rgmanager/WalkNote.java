@@ -31,7 +31,6 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
     private static final int LONGEST_PART = 220;
     private static final int LONGEST_NAME = 255;
 
-    /** An rgmanager of release 0.5.0 sends only the first three. */
     public WalkNote {
         progress = progress.replaceFirst("\\|.*", "");
         node = node == null ? "" : node;

@@ -24,7 +24,7 @@ import javax.crypto.KeyAgreement;
 
 /** The signature algorithms of TLS between nodes. Each derives the same key pair from the cluster key on every node. */
 enum IdentityAlgorithm {
-    /** The only one that release 0.4.0 accepts, so it is used whenever both sides allow it. */
+    /** It is used whenever both sides allow it. */
     ED25519("EdDSA", "Ed25519", "ed25519", "06032b6570"),
     /** For FIPS policies, which forbid Ed25519. */
     P256("EC", "SHA256withECDSA", "ecdsa_secp256r1_sha256", "06082a8648ce3d040302");

@@ -33,7 +33,7 @@ final class DaemonLink<Q, R, E> implements Closeable {
         this.subscription = subscription.filter(_ -> options.changed().isPresent());
     }
 
-    /** The reply; empty if the daemon is absent, hangs, or is too old for the question. */
+    /** The reply; empty if the daemon is absent, hangs, or refuses. */
     <A extends R> Optional<A> ask(Asks<A> request) throws IOException {
         if (hungAt.filter(at -> System.nanoTime() - at < REST.toNanos()).isPresent()) {
             return Optional.empty();

@@ -223,7 +223,6 @@ public sealed interface GroupMessage {
      */
     record Probed(long round, List<String> inactive, boolean last, List<String> suspect,
             SortedMap<String, String> identities) implements GroupMessage {
-        /** Release 0.5.0 sends neither of the last two. */
         public Probed {
             inactive = inactive == null ? List.of() : List.copyOf(inactive);
             suspect = suspect == null ? List.of() : List.copyOf(suspect);

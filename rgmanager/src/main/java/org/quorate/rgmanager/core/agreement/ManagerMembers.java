@@ -28,7 +28,7 @@ public final class ManagerMembers {
     private final SortedSet<Integer> exiting = new TreeSet<>();
     /** The members whose manager has gone without saying so, and is not back. */
     private final SortedSet<Integer> lost = new TreeSet<>();
-    /** Members that get no services; the same for all members that agree, and empty where one of them is too old. */
+    /** Members that get no services; the same for all members that agree. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
     /** Whether this node is in {@link #maintained}, or about to be, because it is to be fenced. */
     private boolean evacuating;

@@ -32,7 +32,7 @@ import org.quorate.time.Moment;
  */
 public final class StopFailureFencing {
     private static final Duration EVACUATION = Duration.ofSeconds(60);
-    /** The removal takes milliseconds, unless all other managers are too old to understand the request. */
+    /** The removal takes milliseconds, unless no other manager answers. */
     private static final Duration REMOVAL = Duration.ofSeconds(15);
     private static final Duration BETWEEN_FENCINGS = Duration.ofHours(1);
 
@@ -103,8 +103,7 @@ public final class StopFailureFencing {
             causes.removeIf(service -> waits(service, obstacle(service)));
             enter(Stage.ASKING, REMOVAL);
         } else if (stage == Stage.ASKING && late) {
-            causes.removeIf(service -> waits(service, Optional.of("no other member has removed this node; their"
-                    + " rgmanagers may be too old for stop_failure")));
+            causes.removeIf(service -> waits(service, Optional.of("no other member has removed this node")));
         }
         if (stage == Stage.ASKING && askedIn != context.members().epoch()) {
             askedIn = context.members().epoch();

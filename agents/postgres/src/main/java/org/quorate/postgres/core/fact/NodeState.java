@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The state that a running instance publishes. Releases before 0.5.0 read the last two kinds as none. */
+/** The state that a running instance publishes. */
 public record NodeState(Kind kind, int generation, long position) {
     /** No instance runs. */
     public static final NodeState ABSENT = new NodeState(Kind.ABSENT, 0, 0);
