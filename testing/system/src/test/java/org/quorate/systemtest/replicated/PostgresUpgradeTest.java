@@ -77,6 +77,30 @@ class PostgresUpgradeTest {
         }
     }
 
+    @Test
+    @Tag("nightly")
+    @Tag("part-patches")
+    void aDrillPassesWhileTheReleasesAreMixed(@TempDir Path folder) throws Exception {
+        Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
+        try (var nodes = Nodes.withCopiesOf(Releases.tree(Releases.LAST), folder, "upgrade-with-drill")) {
+            PostgresRecipe.setUp(nodes);
+
+            try (var commits = new Commits(nodes)) {
+                install(nodes, 3);
+                restart(nodes, commits, 3);
+                commits.pauseDuring(() -> assertThat(nodes.blade(3).run(Duration.ofMinutes(10), "sh", "-c",
+                        "exec 2>&1; quorate drill --force --hold 3").text()).endsWith("All steps have passed."));
+                for (int node : List.of(2, 1)) {
+                    install(nodes, node);
+                    restart(nodes, commits, node);
+                }
+                commits.assertNoneLost();
+            }
+
+            assertThat(nodes.site().switchedSince(Long.MIN_VALUE)).as("nobody was fenced").isEmpty();
+        }
+    }
+
     private static void upgradeUnderLoad(Nodes nodes, Commits commits) throws IOException {
         install(nodes, 3);
         assertThat(restart(nodes, commits, 3)).as("the primary stays").isEqualTo(1);
