@@ -9,15 +9,7 @@ import org.quorate.demo.site.Output;
 
 /** The installed trees and the packages of earlier releases, built from git's history and kept between builds. */
 public final class Releases {
-    /** The commit of 0.1.0. */
-    public static final String FIRST = "0f321f5";
-    /** The commit of 0.2.0. */
-    public static final String SECOND = "3aa7ea56";
-    /** The commit of 0.3.0. */
-    public static final String THIRD = "d4624bc0";
-    /** The commit of 0.4.0. */
-    public static final String FOURTH = "75eab6d6";
-    /** The commit of 0.5.0. */
+    /** The commit of 0.5.0, which is too old for a rolling upgrade. */
     public static final String FIFTH = "72189349";
     /** The commit of 0.6.0. */
     public static final String SIXTH = "b9f518ce";

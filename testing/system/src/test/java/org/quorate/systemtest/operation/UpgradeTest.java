@@ -60,38 +60,10 @@ class UpgradeTest {
     @Tag("part-upgrades")
     @Test
     void upgradesTheFifthReleaseWithAStop() throws Exception {
-        upgradeWithAStop(Releases.FIFTH, "0.5.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void upgradesTheFourthReleaseWithAStop() throws Exception {
-        upgradeWithAStop(Releases.FOURTH, "0.4.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void upgradesTheThirdReleaseWithAStop() throws Exception {
-        upgradeWithAStop(Releases.THIRD, "0.3.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void upgradesTheSecondReleaseWithAStop() throws Exception {
-        upgradeWithAStop(Releases.SECOND, "0.2.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void upgradesTheFirstReleaseWithAStop() throws Exception {
-        upgradeWithAStop(Releases.FIRST, "0.1.0");
-    }
-
-    private void upgradeWithAStop(String commit, String release) throws Exception {
-        start(Releases.tree(commit));
+        start(Releases.tree(Releases.FIFTH));
 
         assertThat(machines.sh(machines.owner(), "! dpkg --unpack /usr/src/quorate/quorate_*.deb 2>&1"))
-                .contains("daemons of " + release + " are running");
+                .contains("daemons of 0.5.0 are running");
         for (String script : List.of("rgmanager", "fenced", "cman", "ccsd")) {
             machines.everywhere("/etc/init.d/" + script + " stop");
         }

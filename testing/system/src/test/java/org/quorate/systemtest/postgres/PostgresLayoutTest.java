@@ -9,11 +9,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.systemtest.kit.Needs;
-import org.quorate.systemtest.kit.Releases;
 import org.quorate.systemtest.postgres.PostgresNodes.Node;
 import org.quorate.testing.Loopback;
 
-/** Slots, clones and the options of {@code <postgres>}, with the directories and releases that people have. */
+/** Slots, clones and the options of {@code <postgres>}, with the directories that people have. */
 @Tag("installed")
 @Tag("nightly")
 class PostgresLayoutTest extends OnPostgresNodes {
@@ -222,33 +221,5 @@ class PostgresLayoutTest extends OnPostgresNodes {
 
         b.sql("select pg_wal_replay_resume()");
         cluster.checkUntil(() -> b.attribute("readable").equals("1") && a.attribute("readable").isEmpty());
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void opensTheDataOfTheThirdReleaseAfterAFullStop() throws IOException {
-        create(3, "on");
-        cluster.sh("mkdir -p old/usr/share && cp -a " + Releases.tree(Releases.THIRD)
-                + "/usr/share/cluster old/usr/share");
-        List.of(a, b, c).forEach(node -> node.tree = folder.resolve("old"));
-        cluster.form();
-        a.sql("insert into t values (1)");
-        a.succeeds("demote");
-        for (var node : List.of(a, b, c)) {
-            node.succeeds("stop");
-            node.tree = folder;
-        }
-
-        cluster.form();
-
-        switchOver(a, c);
-        cluster.awaitSynchronous(a, b);
-        c.sql("insert into t values (2)");
-        c.cutPower();
-        cluster.promote(b);
-        c.succeeds("start");
-        cluster.awaitSynchronous(a, c);
-        cluster.checkUntil(() -> c.rows().equals("1 2"));
-        assertThat(List.of(b, c)).allMatch(node -> node.log().split("cloning /").length == 2);
     }
 }

@@ -160,8 +160,6 @@ final class PostgresNodes implements AutoCloseable {
         final String name;
         final Path root;
         final Path data;
-        /** The installation whose agent it runs. */
-        Path tree = folder;
         /** The directory with {@code crm_attribute} and its like. */
         private final Path commands = folder.resolve("usr/libexec/quorate/crm");
         /** Makes its writes of stored attributes fail, as they do without quorum. */
@@ -222,7 +220,7 @@ final class PostgresNodes implements AutoCloseable {
             all.forEach((key, value) -> environment.put("OCF_RESKEY_" + key, value));
             online = true;
             started = action.equals("start") || (started && !action.equals("stop"));
-            return run(List.of(tree + "/usr/share/cluster/postgres.sh", action), environment);
+            return run(List.of(folder + "/usr/share/cluster/postgres.sh", action), environment);
         }
 
         void succeeds(String action) {

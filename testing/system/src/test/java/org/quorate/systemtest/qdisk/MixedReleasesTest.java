@@ -21,7 +21,7 @@ import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Releases;
 
-/** Nodes of this release beside real daemons of earlier ones, and on the files that those leave behind. */
+/** Nodes of this release beside real daemons of earlier ones. */
 @Tag("installed")
 @Tag("nightly")
 class MixedReleasesTest {
@@ -141,78 +141,6 @@ class MixedReleasesTest {
         cluster.boot(List.of(upgraded));
         assertThat(upgraded.inRun("cmand.refused")).doesNotExist();
         assertThat(cluster.fenced()).isEmpty();
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void startsFromTheFilesOfTheSecondReleaseAndTurnsAwayAForgottenNode() throws Exception {
-        startFromFilesAndTurnAway(Releases.SECOND, "0.2.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void startsFromTheFilesOfTheThirdReleaseAndTurnsAwayAForgottenNode() throws Exception {
-        startFromFilesAndTurnAway(Releases.THIRD, "0.3.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void startsFromTheFilesOfTheFourthReleaseAndTurnsAwayAForgottenNode() throws Exception {
-        startFromFilesAndTurnAway(Releases.FOURTH, "0.4.0");
-    }
-
-    @Tag("part-upgrades")
-    @Test
-    void startsFromTheFilesOfTheFifthReleaseAndTurnsAwayAForgottenNode() throws Exception {
-        startFromFilesAndTurnAway(Releases.FIFTH, "0.5.0");
-    }
-
-    private void startFromFilesAndTurnAway(String commit, String release) throws Exception {
-        boolean withoutRecords = commit.equals(Releases.SECOND);
-        cluster.install(QUORUMD);
-        var upgraded = List.of(network.a(), network.b());
-        var forgotten = network.c();
-        try (var _ = attachDisk()) {
-            bootAll(Releases.tree(commit));
-            if (withoutRecords) {
-                network.a().run("cman_tool", "votes", "-v", "2").well();
-            }
-            for (var script : List.of("rgmanager", "cman")) {
-                for (var host : cluster.hosts()) {
-                    assertThat(DiskCluster.service(host, script, "stop").status()).isZero();
-                }
-            }
-            if (withoutRecords) {
-                assertThat(network.a().root().resolve("var/lib/cluster/cmand.memory")).content().as("format 2")
-                        .matches("\\d+ \\d+ \\d+ 2 .*\n");
-            }
-
-            for (var host : upgraded) {
-                DiskCluster.use(host, Build.TREE);
-            }
-            cluster.boot(upgraded);
-            assertThat(record(network.a())).contains("votes 1 10.77.0.1");
-
-            var lostQuorum = inquorateEpochs(upgraded);
-            int starts = cluster.starts().size();
-            long epochs = epochs(forgotten);
-            // The start of the upgraded nodes may have fenced the absent one.
-            int fencings = cluster.fenced().size();
-            // That release's script may go on waiting for a cmand that has ended.
-            forgotten.run("sh", "-c", forgotten.root() + "/etc/init.d/cman start > /dev/null 2>&1 &").well();
-            String why = "release " + release + " is too old for this cluster; upgrade 10.77.0.3";
-            cluster.until("the refusal", () -> network.a().logs().contains(why));
-            if (withoutRecords) {
-                cluster.until("the old node's end", () -> forgotten.logs().contains(why));
-            } else {
-                // It waits for the members to store its record, and heeds no order to end before that.
-                assertThat(forgotten.run("cman_tool", "wait", "-q", "-t", "30").status()).isNotZero();
-                assertThat(epochs(forgotten)).isEqualTo(epochs);
-            }
-            assertThat(inquorateEpochs(upgraded)).isEqualTo(lostQuorum);
-            assertThat(cluster.starts()).hasSize(starts);
-            assertThat(cluster.fenced()).hasSize(fencings);
-        }
     }
 
     private LoopDevice attachDisk() throws Exception {

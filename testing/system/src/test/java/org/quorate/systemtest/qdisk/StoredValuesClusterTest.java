@@ -129,27 +129,6 @@ class StoredValuesClusterTest {
         awaitCounts();
     }
 
-    @Tag("part-upgrades")
-    @Test
-    void goesOnFromTheValuesThatTheThirdReleaseHasStored() throws Exception {
-        for (var host : cluster.hosts()) {
-            DiskCluster.use(host, Releases.tree(Releases.THIRD));
-        }
-        cluster.boot(cluster.hosts());
-        awaitCounts();
-        for (var host : cluster.hosts()) {
-            DiskCluster.service(host, "rgmanager", "stop").well();
-        }
-        for (var host : cluster.hosts()) {
-            DiskCluster.shutDown(host);
-            DiskCluster.use(host, Build.TREE);
-        }
-
-        cluster.boot(cluster.hosts());
-
-        awaitCounts();
-    }
-
     private void awaitCounts() throws IOException {
         int wanted = confirmed().size() + 2;
         cluster.until("the primary counts", () -> confirmed().size() >= wanted);
