@@ -65,6 +65,7 @@ public final class Rgmanager {
 
     private final NodeChecks checks;
     private volatile Optional<LinkWatch> links = Optional.empty();
+    private volatile Optional<ReadinessTests> readiness = Optional.empty();
     private volatile boolean closing;
 
     private Rgmanager(Context context) {
@@ -121,13 +122,13 @@ public final class Rgmanager {
             links.get().use(cluster);
             var attributes = AttributeFile.of(context.paths(), cluster.name());
             var proofs = new ServiceProofs(new ProofFiles(context.paths()), node, source::of);
-            var readiness = new ReadinessTests(context.paths());
+            readiness = Optional.of(new ReadinessTests(context.paths(), node, cluster));
             var walks = new DriverStarter(context.paths(), loop.get().agentRequests(),
                     loop.get().agentRequests()::managers);
             var disks = DiskList.in(context.paths().runFolder());
             disks.write(Map.of());
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
-                    attributes, this::withCommands, active, readiness, source, fenced, machine(options),
+                    attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), disks, walks, this::ended));
             var stored = attributes.read();
             tell(new ServicesEvent.AttributesRead(stored));
@@ -302,6 +303,7 @@ public final class Rgmanager {
             var cluster = source.cluster();
             logSheet.use(cluster.logging().of("rgmanager"));
             links.ifPresent(watch -> watch.use(cluster));
+            readiness.ifPresent(tests -> tests.use(cluster));
             checks.use(CheckConfig.allOf(cluster.root()));
             if (cluster.rm().disabled()) {
                 context.stop(ExitStatus.OK, "version " + version + " of cluster.conf disables rgmanager");

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.agents.ready.AgentReadiness;
+import org.quorate.agents.ready.ServiceLacks;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.nodeagent.TimedRound;
 import org.quorate.config.ClusterConfig;

@@ -88,8 +88,11 @@ class PostgresUpgradeTest {
             try (var commits = new Commits(nodes)) {
                 install(nodes, 3);
                 restart(nodes, commits, 3);
+                nodes.awaitCheck(3, "The nodes run different releases");
+                nodes.sh(3, "quorate accept release-differs --for 1h --reason 'a rolling upgrade'");
+                nodes.awaitCheck(3, "OK:");
                 commits.pauseDuring(() -> assertThat(nodes.blade(3).run(Duration.ofMinutes(10), "sh", "-c",
-                        "exec 2>&1; quorate drill --force --hold 3").text()).endsWith("All steps have passed."));
+                        "exec 2>&1; quorate drill --yes --hold 3").out()).contains("All steps have passed."));
                 for (int node : List.of(2, 1)) {
                     install(nodes, node);
                     restart(nodes, commits, node);

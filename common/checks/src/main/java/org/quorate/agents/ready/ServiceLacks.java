@@ -1,16 +1,17 @@
-package org.quorate.ccsd.nodeagent.status;
+package org.quorate.agents.ready;
 
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
-import org.quorate.agents.ready.AgentReadiness;
-import org.quorate.ccsd.nodeagent.TimedRound;
 import org.quorate.config.ClusterConfig;
 import org.quorate.protocol.ccs.CcsReply;
 import org.quorate.protocol.ccs.CcsRequest;
@@ -20,7 +21,7 @@ import org.quorate.system.Paths;
  * Tests afresh what this node lacks for some services, for rgmanager's placement. Every test gets an answer in time: a
  * part that hangs or fails has found nothing.
  */
-final class ServiceLacks {
+public final class ServiceLacks {
     private final Paths paths;
     private final String node;
     private final AgentReadiness agents;
@@ -48,25 +49,38 @@ final class ServiceLacks {
         }
     }
 
-    ServiceLacks(Paths paths, String node, AgentReadiness agents) {
+    /** For the node with this name in cluster.conf. */
+    public ServiceLacks(Paths paths, String node, AgentReadiness agents) {
         this.paths = paths;
         this.node = node;
         this.agents = agents;
     }
 
-    CcsReply.Lacks test(ClusterConfig config, CcsRequest.LacksQuery query) {
+    /** A line for each service for which something is lacking. */
+    public CcsReply.Lacks test(ClusterConfig config, CcsRequest.LacksQuery query) {
         var limit = Duration.ofMillis(query.limitMillis());
-        var round = new TimedRound(limit);
+        long deadline = System.nanoTime() + limit.toNanos();
         var named = Set.copyOf(query.services());
         var ofFiles = files.begin(() -> Inspection.of(config, node, paths, MissingPrograms.of(paths),
                 service -> query.survey() || named.contains(service)));
         // The last second is for the report of the agents that have answered.
         var ofAgents = answers.begin(() ->
                 agents.ofServices(config.root(), named, query.survey(), limit.minusSeconds(1)).found());
-        var found = round.result(ofFiles).orElse(Inspection.NONE).and(round.result(ofAgents).orElse(Inspection.NONE));
+        var found = result(ofFiles, deadline).and(result(ofAgents, deadline));
         var lacks = new TreeMap<String, String>();
         found.lacks().forEach(one -> lacks.putIfAbsent(one.service(), "it has no " + one.what()));
         found.obstacles().forEach(one -> lacks.putIfAbsent(one.service(), one.why()));
         return new CcsReply.Lacks(lacks);
+    }
+
+    private static Inspection result(Future<Inspection> part, long deadlineNanos) {
+        try {
+            return part.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            return Inspection.NONE;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return Inspection.NONE;
+        }
     }
 }
