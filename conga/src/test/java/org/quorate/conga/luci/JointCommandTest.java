@@ -2,10 +2,12 @@ package org.quorate.conga.luci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -33,6 +35,8 @@ class JointCommandTest {
                 <cluster name="alpha" config_version="7">
                   <clusternodes><clusternode name="n1" nodeid="1"/><clusternode name="n2" nodeid="2"/></clusternodes>
                 </cluster>""", TrustedProxies.NONE);
+        await("the console reaches n1").atMost(Duration.ofMinutes(1)).until(() ->
+                console.admin.get(CLUSTER + "state").ok().at("/agents/n1").asString("connecting").isEmpty());
     }
 
     @AfterAll
