@@ -300,8 +300,6 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <fork>true</fork>
-            <executable>${java.home}/bin/javac</executable>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- A module that has only tests has no folder of classes, which the class path names all the same. -->
@@ -310,9 +308,6 @@
               <arg>-Werror</arg>
               <!-- Each invokedynamic concatenation generates classes when it first runs, which slows every start. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- javac ends before the optimizing JIT would pay off. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -548,7 +543,12 @@
                   <!-- Error Prone's errors are bugs; its warnings are mostly taste. It needs javac's internals. -->
                   <id>default-compile</id>
                   <configuration>
+                    <fork>true</fork>
+                    <executable>${java.home}/bin/javac</executable>
                     <compilerArgs combine.children="append">
+                      <!-- javac ends before the optimizing JIT would pay off. -->
+                      <arg>-J-XX:TieredStopAtLevel=1</arg>
+                      <arg>-J-XX:+UseSerialGC</arg>
                       <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-sources/.*</arg>
                       <arg>-XDcompilePolicy=simple</arg>
                       <arg>--should-stop=ifError=FLOW</arg>

@@ -23,18 +23,17 @@ class_path() {
 
 jar() { "${java%/java}/jar" -J-XX:TieredStopAtLevel=1 "$@"; }
 
-# merge JAR PART...: one jar in place of several. Opening a jar costs each start of a command a millisecond.
+# merge JAR MODULE...: one jar in place of several. Opening a jar costs each start of a command a millisecond.
 merge() {
     merged=$1
     shift
     mkdir parts
-    for part; do (cd parts && jar --extract --file "../$part"); done
-    rm -r parts/META-INF/MANIFEST.MF parts/META-INF/maven
+    for module; do cp -R "$source/$module/target/classes/." parts; done
     jar --create --file "$merged" -C parts .
     rm -r parts
 }
-merge quorate-common.jar quorate-client.jar quorate-common-*.jar
-merge quorate-tools.jar quorate-tools-*.jar
+merge quorate-common.jar client common/config common/runtime common/checks common/status
+merge quorate-tools.jar tools/shared tools/import tools/rhcs tools/quorate
 rm quorate-common-*.jar quorate-tools-*.jar
 
 # An application needs only the client's jar on its class path, or else quorate-common.jar.
@@ -75,8 +74,9 @@ jar --create --file quorate-commands.jar --manifest manifest
 
 # The arbiter's package stands alone, so its jar has the shared classes too.
 cp "$source/qdisk/arbiter/target/quorate-arbiter.jar" .
-for module in common/runtime common/config client; do
-    jar --update --file quorate-arbiter.jar -C "$source/$module/target/classes" org
-done
+mkdir parts
+for module in common/runtime common/config client; do cp -R "$source/$module/target/classes/org" parts; done
+jar --update --file quorate-arbiter.jar -C parts org
+rm -r parts
 mkdir "$lib-arbiter"
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib-arbiter" quorate-arbiter.jar
