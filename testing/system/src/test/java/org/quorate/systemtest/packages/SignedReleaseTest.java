@@ -30,7 +30,7 @@ class SignedReleaseTest {
         Needs.programs("git", "dpkg-deb", "rpmbuild");
         maintainer = new Signer(folder);
         sh("""
-                mkdir -p bin project/packaging
+                mkdir -p bin project/dist/packaging
                 cat > bin/mvn <<'END'
                 set -e
                 version=$(tr -dc 0-9. < pom.xml) out=$PWD/dist/target/packages

@@ -28,7 +28,7 @@ record Signer(Path home) implements AutoCloseable {
     Output sh(String script) {
         return Output.of(Duration.ofMinutes(5), List.of("sh", "-ec", MAKE_KEY + """
                 source=$0
-                export HOME="$1" GNUPGHOME="$1/gpg" PATH="$1/bin:$0/packaging:$PATH"
+                export HOME="$1" GNUPGHOME="$1/gpg" PATH="$1/bin:$0/dist/packaging:$PATH"
                 cd
                 mkdir -p -m 700 gpg
                 """ + script, Build.HOME.toString(), home.toString()));
