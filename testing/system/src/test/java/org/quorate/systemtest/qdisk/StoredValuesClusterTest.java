@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.system.AtomicFile;
 import org.quorate.systemtest.kit.Build;
+import org.quorate.systemtest.kit.Host;
 import org.quorate.systemtest.kit.NamespaceHosts;
 import org.quorate.systemtest.kit.Needs;
 import org.quorate.systemtest.kit.Releases;
@@ -60,9 +61,12 @@ class StoredValuesClusterTest {
         cluster.install(token);
         Files.createFile(folder.resolve("confirmed"));
         for (var host : cluster.hosts()) {
+            // The agent must not land in the tree, which the hosts share and an upgrade replaces.
+            Files.delete(host.root().resolve("usr/lib"));
             var agents = Files.createDirectories(host.root().resolve("usr/lib/ocf/resource.d/test"));
             // The hosts share HA_RSCTMP, so each keeps its role in a file with its name.
             AtomicFile.write(agents.resolve("Counter"), AGENT.formatted(folder, host.name()).getBytes(UTF_8), 0755);
+            use(host, Build.TREE);
             Files.createSymbolicLink(host.root().resolve("usr/libexec"), Build.TREE.resolve("usr/libexec"));
             host.with(cluster.configuration(1, token).replace("</rm>", SERVICE + "</rm>"));
         }
@@ -104,14 +108,14 @@ class StoredValuesClusterTest {
     @Test
     void upgradesNodeByNodeAndThenStartsWithTwoOfThree() throws Exception {
         for (var host : cluster.hosts()) {
-            DiskCluster.use(host, Releases.tree(Releases.LAST));
+            use(host, Releases.tree(Releases.LAST));
         }
         cluster.boot(cluster.hosts());
         for (var host : cluster.hosts()) {
             awaitCounts();
             DiskCluster.shutDown(host);
             awaitCounts();
-            DiskCluster.use(host, Build.TREE);
+            use(host, Build.TREE);
             cluster.boot(List.of(host));
         }
         awaitCounts();
@@ -127,6 +131,13 @@ class StoredValuesClusterTest {
         cluster.boot(cluster.others(network.a()));
 
         awaitCounts();
+    }
+
+    private static void use(Host host, Path tree) throws IOException {
+        for (var part : List.of("etc/init.d", "usr/lib/quorate", "usr/sbin", "usr/share")) {
+            Files.deleteIfExists(host.root().resolve(part));
+            Files.createSymbolicLink(host.root().resolve(part), tree.resolve(part));
+        }
     }
 
     private void awaitCounts() throws IOException {
