@@ -1,6 +1,5 @@
 package org.quorate.walk;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.Turn;
 import org.quorate.protocol.rgmanager.WalkNote;
+import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 import org.quorate.system.Paths;
 import org.quorate.system.PrivateLock;
@@ -30,6 +30,7 @@ public record WalkProcesses(Paths paths) {
     /** The attribute by which that node answers. */
     public static final String ANSWER = WalkNote.ATTRIBUTE + "-answer";
 
+    private static final int LINE_BYTES = 4096;
     private static final Duration START_LIMIT = Duration.ofSeconds(30);
 
     /** Starts a driver, which ends at once if it is not needed. */
@@ -51,14 +52,14 @@ public record WalkProcesses(Paths paths) {
             case AWAIT -> List.of("take", Long.toString(Turn.WAIT.toSeconds()));
         });
         command.addAll(List.of(turn.words().split(" ")));
-        var line = new ByteArrayOutputStream();
+        var line = new CapturedOutput(LINE_BYTES);
         var script = ChildProcess.start(new ProcessBuilder(command).redirectInput(Path.of("/dev/null").toFile())
                 .redirectError(Redirect.DISCARD));
         script.copyOutputTo(line);
         if (script.await(START_LIMIT).isEmpty()) {
             throw new IOException("'" + SCRIPT + "' does not answer");
         }
-        return line.toString(StandardCharsets.US_ASCII).strip();
+        return line.text(StandardCharsets.US_ASCII).strip();
     }
 
     private void start(String role) throws IOException, InterruptedException {
