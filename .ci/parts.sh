@@ -190,10 +190,16 @@ await_lanes() {
 finish() {
     local name failed=()
     await_lanes "${parts[@]}"
-    cat "$output/summary"
     for name in "${chosen[@]}"; do
         [ -e "$output/$name.passed" ] || failed+=("$name")
     done
+    # Whoever has only the end of the output must see why.
+    for name in "${failed[@]}"; do
+        echo "$tier: the failures of $name, and the end of its log:"
+        grep -as -A 6 '<<< \(FAILURE\|ERROR\)!$' "$output/$name.log" | head -n 40 | cut -c 1-400 || :
+        tail -n 15 "$output/$name.log" | cut -c 1-400 || :
+    done
+    cat "$output/summary"
     [ ${#failed[@]} -eq 0 ] || { echo "$tier: failed after $SECONDS s; repeat with: .ci/$tier ${failed[*]}"; return 1; }
     echo "$tier: passed in $SECONDS s"
 }
