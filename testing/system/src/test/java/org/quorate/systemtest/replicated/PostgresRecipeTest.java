@@ -23,6 +23,9 @@ import org.quorate.systemtest.kit.Together;
  */
 @Tag("installed")
 class PostgresRecipeTest {
+    /** A drill has two switchovers and several checks, so the limit of one command does not fit it. */
+    private static final Duration WHOLE_DRILL = Duration.ofMinutes(6);
+
     @Test
     void switchesOverAndFailsOverWithoutLosingACommit(@TempDir Path folder) throws IOException {
         Needs.programs("/usr/lib/postgresql/15/bin/postgres", "pg_ctlcluster");
@@ -38,8 +41,9 @@ class PostgresRecipeTest {
                 System.out.println("switchover: " + pause.toMillis() + " ms without commits");
                 assertThat(nodes.awaitReplicas(SYNCHRONOUS)).isEqualTo(2);
                 nodes.awaitCheck(1, "OK:");
-                assertThat(nodes.sh(1, "quorate drill --node node3 --force --hold 3; quorate check -v -t 20"))
-                        .contains("All steps have passed", "proven: db ran on node3");
+                assertThat(nodes.blade(1).run(WHOLE_DRILL, "sh", "-c", "quorate drill --node node3 --yes --hold 3")
+                        .text()).contains("All steps have passed");
+                assertThat(nodes.sh(1, "quorate check -v -t 20")).contains("proven: db ran on node3");
                 commits.assertNoneLost();
 
                 for (int round = 0; round < Integer.getInteger("quorate.rounds", 2); round++) {
