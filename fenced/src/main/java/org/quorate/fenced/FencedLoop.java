@@ -98,7 +98,7 @@ final class FencedLoop implements Closeable {
         this.mark = new DomainMark(paths);
         this.memory = new FenceMemory(paths);
         this.recorder = new EventRecorder(paths);
-        this.record = new FencingRecord(nodes, recorder::record);
+        this.record = new FencingRecord(nodes, recorder::record, Clock.MONOTONIC);
         this.options = options;
         this.source = source;
         this.config = new AtomicReference<>(first);

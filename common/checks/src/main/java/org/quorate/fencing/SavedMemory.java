@@ -93,6 +93,6 @@ final class SavedMemory {
 
     private static Optional<String> failure(FenceDevice device, String what) {
         return Optional.of(device.agent() + ": the machine may only be suspended, and " + what
-                + "; discard its saved state and leave it off, then run 'quorate fence confirm'");
+                + "; discard its saved state and leave it off, then run 'quorate fence confirm NODE --yes'");
     }
 }

@@ -52,7 +52,7 @@ public enum Phrase {
     START_WITH_OLD_DATA("clusvcadm -e {0} -m {1} --force", "quorate service start {0} {1} --old-data"),
     UNLOCK("clusvcadm -u", "quorate service unlock"),
     CONFIRM_STOPPED("clusvcadm -d {0} --stopped", "quorate service stop {0} --stopped --yes"),
-    CONFIRM_OFF("fence_ack_manual {0}", "quorate fence confirm {0}"),
+    CONFIRM_OFF("fence_ack_manual {0}", "quorate fence confirm {0} --yes"),
 
     WHY("clustat --why {0}", "quorate service why {0}"),
     WHY_ANY("clustat --why", "quorate service why"),

@@ -361,7 +361,8 @@ public sealed interface FenceEffect {
     record Waiting(NodeName victim, Duration delay, Reason why) implements FenceEffect {
         @Override
         public String line() {
-            return "fencing of " + victim + " waits " + (delay.isNegative() ? "for ever" : seconds(delay)) + ": " + why;
+            return "fencing of " + victim + " waits " + (delay.isNegative() ? "for ever" : "at most " + seconds(delay))
+                    + ": " + why;
         }
 
         @Override

@@ -162,7 +162,7 @@ final class Setup {
         }
         if (!unfenced.isEmpty() && WatchdogConfig.of(config).isEmpty()) {
             out.println("  * Add a fence device for " + String.join(", ", unfenced)
-                    + ". Until then, a failed node's services wait until you run 'quorate fence confirm'.");
+                    + ". Until then, a failed node's services wait until you run 'quorate fence confirm NODE --yes'.");
         }
         if (config.nodes().stream().flatMap(node -> node.methods().stream()).anyMatch(FenceMethod::onlyListens)) {
             out.println("  * Have kdump on each node run fence_kdump_send(8) for the others, and open its port,"
