@@ -28,6 +28,8 @@ public enum Trace {
     IO_PRESSURE,
     /** The number of processes that the kernel killed for lack of memory. */
     OOM_KILLS,
+    /** Its kernel lacks the gauge that is the subject, so the record cannot show such a pressure. No amount. */
+    GAUGE_MISSING,
     /** It reset itself because a resource could not be stopped. No amount. */
     RESET_FOR_STOP,
     /** It reset itself because it had lost the quorum disk. No amount. */
@@ -38,7 +40,7 @@ public enum Trace {
     RECORD_ENDED,
     /** The machine began to boot. No amount. */
     BOOTED,
-    /** The kernel has left the record of a panic. No amount. */
+    /** The kernel has left the record of a panic, or a dump. No amount. */
     PANIC,
     /** The kernel has left the record of an error that it may have survived. No amount. */
     OOPS,

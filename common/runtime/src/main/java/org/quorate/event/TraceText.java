@@ -23,12 +23,13 @@ final class TraceText {
             case MEMORY_PRESSURE -> "tasks waited for memory up to " + amount + " % of the time";
             case IO_PRESSURE -> "tasks waited for I/O up to " + amount + " % of the time";
             case OOM_KILLS -> "the OOM killer ended " + amount + (amount == 1 ? " process" : " processes");
+            case GAUGE_MISSING -> "the kernel has no " + subjects + ", so overload is not recorded";
             case RESET_FOR_STOP -> "this node reset itself after a failed stop";
             case RESET_FOR_DISK -> "this node reset itself after losing the quorum disk";
             case RESET -> "this node reset itself";
             case RECORD_ENDED -> "this node's own record breaks off here";
             case BOOTED -> "this node booted";
-            case PANIC -> "the kernel panicked";
+            case PANIC -> "the kernel crashed";
             case OOPS -> "the kernel recorded an error";
             case WATCHDOG_RESET -> subjects + " says that it has reset this node";
         };

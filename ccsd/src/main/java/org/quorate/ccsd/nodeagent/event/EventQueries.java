@@ -14,6 +14,7 @@ import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.incident.History;
+import org.quorate.event.incident.HistoryEvent;
 import org.quorate.event.incident.Outage;
 import org.quorate.event.store.OwnRecord;
 import org.quorate.protocol.ccs.CcsPeerRequest.OwnEventsQuery;
@@ -137,12 +138,13 @@ public final class EventQueries {
     private List<NodeEvents> latestFault(Round round) {
         var asked = round.neighbours();
         var records = round.withOwn(asked, BRIEF_BYTES);
-        return History.of(records).latestFault().map(fault -> {
+        return History.of(records, System.currentTimeMillis()).latestFault().map(fault -> {
             // A lost node that is back knows most about its loss.
             var returned = fault.subjects().stream().filter(round.members::contains)
                     .filter(node -> !asked.contains(node) && !node.equals(nodes.self())).limit(asked.size()).toList();
-            long from = fault.beganMillis() - MARGIN_MILLIS;
-            long to = fault.outages().stream().mapToLong(Outage::endedMillis).reduce(fault.lastMillis(), Math::max)
+            var times = fault.events().stream().mapToLong(HistoryEvent::atMillis).summaryStatistics();
+            long from = times.getMin() - MARGIN_MILLIS;
+            long to = fault.outages().stream().mapToLong(Outage::endedMillis).reduce(times.getMax(), Math::max)
                     + MARGIN_MILLIS;
             return Stream.concat(records.stream(), round.of(returned, BRIEF_BYTES).stream())
                     .map(node -> rewritten(node, one -> one.atMillis() - node.aheadMillis() >= from

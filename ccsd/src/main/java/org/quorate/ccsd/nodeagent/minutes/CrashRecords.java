@@ -20,8 +20,9 @@ import org.quorate.system.Paths;
 
 /** What the machine knows of the end of its last boot: the kernel's saved messages, and its watchdogs' status. */
 record CrashRecords(Paths paths) {
+    private static final String DUMPS = "var/crash";
     /** pstore, where systemd-pstore moves it, and kdump's folder. */
-    private static final List<String> FOLDERS = List.of("sys/fs/pstore", "var/lib/systemd/pstore", "var/crash");
+    private static final List<String> FOLDERS = List.of("sys/fs/pstore", "var/lib/systemd/pstore", DUMPS);
     private static final int DEEPEST = 3;
     private static final int MOST_FILES = 64;
     private static final int TAIL_BYTES = 64 * 1024;
@@ -31,6 +32,13 @@ record CrashRecords(Paths paths) {
     private static final Pattern PANIC = Pattern.compile("Kernel panic - not syncing: ?(.{0,200})");
     private static final Pattern PANIC_PART = Pattern.compile("(?m)^Panic#\\d+ Part\\d+");
     private static final Pattern OOPS_PART = Pattern.compile("(?m)^Oops#\\d+ Part\\d+");
+    /** An oops starts kdump's kernel before it comes to a panic. These lines tell of it; the first has the reason. */
+    private static final Pattern OOPS = Pattern.compile(
+            "((?:\\bBUG: |kernel BUG at |general protection fault|Unable to handle kernel |Oops: ).{0,200})");
+    /** So much text before the last of those lines may belong to the same oops. */
+    private static final int OOPS_CHARACTERS = 1000;
+    /** The names that Debian's and Red Hat's kdump give to a dump and to its messages, finished or not. */
+    private static final Pattern DUMP = Pattern.compile("(dump|dmesg)\\.[0-9]+|dump-incomplete|vmcore.*");
     private static final int WDIOF_CARDRESET = 0x20;
 
     /**
@@ -41,7 +49,7 @@ record CrashRecords(Paths paths) {
     Optional<Recorded> crash(Sample last, long bootedMillis, long nowMillis) {
         long from = Math.max(last.run().beganMillis(), last.wallMillis() - LEAD_MILLIS);
         var found = FOLDERS.stream().flatMap(folder -> files(paths.at(folder).toFile(), DEEPEST))
-                .filter(file -> file.getName().contains("dmesg") || file.getName().startsWith("console-"))
+                .filter(file -> hasMessages(file) || isOfDump(file))
                 .filter(file -> file.lastModified() >= from && file.lastModified() <= nowMillis + LEAD_MILLIS)
                 .limit(MOST_FILES).flatMap(file -> crash(file, last.wallMillis(), bootedMillis).stream()).toList();
         // Of the parts of one dump, only one has the reason.
@@ -49,18 +57,32 @@ record CrashRecords(Paths paths) {
                 .thenComparing(one -> ((Noticed) one.event()).detail().isEmpty()));
     }
 
-    private static Optional<Recorded> crash(File file, long endMillis, long bootedMillis) {
-        String text = tail(file);
+    private static boolean hasMessages(File file) {
+        return file.getName().contains("dmesg") || file.getName().startsWith("console-");
+    }
+
+    private boolean isOfDump(File file) {
+        return file.toPath().startsWith(paths.at(DUMPS)) && DUMP.matcher(file.getName()).matches();
+    }
+
+    private Optional<Recorded> crash(File file, long endMillis, long bootedMillis) {
+        String text = hasMessages(file) ? tail(file) : "";
         long written = file.lastModified();
         var reason = PANIC.matcher(text);
         boolean named = reason.find();
-        if (named || PANIC_PART.matcher(text).find()) {
+        if (named || PANIC_PART.matcher(text).find() || isOfDump(file)) {
             return Optional.of(new Recorded("", written < bootedMillis ? Math.max(written, endMillis) : endMillis,
-                    Noticed.of(Trace.PANIC, named ? reason.group(1).strip() : "")));
+                    Noticed.of(Trace.PANIC, named ? reason.group(1).strip() : lastOops(text))));
         }
         // A kernel may outlive an oops by days, so a copy that has lost its date says nothing.
         return written < bootedMillis && OOPS_PART.matcher(text).find()
                 ? Optional.of(new Recorded("", written, Noticed.of(Trace.OOPS, ""))) : Optional.empty();
+    }
+
+    private static String lastOops(String messages) {
+        var lines = OOPS.matcher(messages).results().toList();
+        return lines.stream().filter(line -> line.start() >= lines.getLast().start() - OOPS_CHARACTERS).findFirst()
+                .map(line -> line.group(1).strip()).orElse("");
     }
 
     private static Stream<File> files(File folder, int depth) {

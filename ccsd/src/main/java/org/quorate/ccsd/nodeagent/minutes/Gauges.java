@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.FileInputStream;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.event.ClusterEvent.Noticed;
+import org.quorate.event.Trace;
 import org.quorate.system.Paths;
 
 /** Reads the kernel's figures of this machine. A figure that a kernel lacks is 0. One thread uses it. */
@@ -30,6 +34,12 @@ final class Gauges {
         oomKills = kills;
         return new Strain(stolen(), pressure("cpu"), pressure("memory"), pressure("io"),
                 Math.clamp(newKills, 0, Integer.MAX_VALUE));
+    }
+
+    /** The event that says so, if the kernel keeps no pressures. RHEL's does not unless it is booted with psi=1. */
+    Optional<Noticed> missing() {
+        return Optional.of(new Noticed(Trace.GAUGE_MISSING, 0, false, List.of("/proc/pressure"), ""))
+                .filter(_ -> read("proc/pressure/memory", 1).isEmpty());
     }
 
     /** An interface that is down has no readable carrier, and one that is gone has no file. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent.Noticed;
 import org.quorate.event.Recorded;
 import org.quorate.event.Trace;
@@ -104,11 +105,20 @@ public final class LastMinutes implements Closeable {
     private void record(List<Recorded> events) {
         try {
             if (!events.isEmpty()) {
-                new EventSpool(paths).add(events);
+                new EventSpool(paths).add(Stream.concat(events.stream(), missingGauge(events)).toList());
             }
         } catch (IOException failed) {
             LOG.debug("cannot record {}: {}", events, failed.toString());
         }
+    }
+
+    /** Beside a trouble that overload could explain, the lack of strain must not pass for its absence. */
+    private Stream<Recorded> missingGauge(List<Recorded> events) {
+        return events.stream().filter(one -> one.event() instanceof Noticed noticed
+                        && List.of(Trace.PAUSED, Trace.NO_HEARTBEATS, Trace.RECORD_ENDED).contains(noticed.trace()))
+                .reduce((_, later) -> later)
+                .flatMap(trouble -> new Gauges(paths).missing().map(one -> new Recorded("", trouble.atMillis(), one)))
+                .stream();
     }
 
     private void writeForever() {

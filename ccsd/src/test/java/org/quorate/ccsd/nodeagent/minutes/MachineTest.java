@@ -34,6 +34,10 @@ class MachineTest {
         a later part | sys/fs/pstore/dmesg-efi-2            | 1    | Panic#1 Part2                   | 1 PANIC
         moved        | var/lib/systemd/pstore/1/2/dmesg.txt | 101  | Kernel panic - not syncing: OOM | 0 PANIC OOM
         kdump        | var/crash/2030/vmcore-dmesg.txt      | 30   | Kernel panic - not syncing: OOM | 30 PANIC OOM
+        kdump's oops | var/crash/2030/vmcore-dmesg.txt      | 30   | [ 71.2] BUG: NULL               | 30 PANIC BUG: NULL
+        only a dump  | var/crash/203001/dump.203001         | 30   | KDUMP                           | 30 PANIC
+        an old dump  | var/crash/203001/dump.203001         | -900 | KDUMP                           | none
+        a program's  | var/crash/_usr_bin_vim.0.crash       | 1    | Oops: 0002                      | none
         an old panic | var/lib/systemd/pstore/dmesg-efi-1   | -900 | Kernel panic - not syncing: OOM | none
         an oops      | sys/fs/pstore/dmesg-efi-1            | -30  | Oops#1 Part1                    | -30 OOPS
         undated oops | var/lib/systemd/pstore/dmesg.txt     | 101  | Oops#1 Part1                    | none
@@ -73,6 +77,7 @@ class MachineTest {
     void strainIsWhatHasHappenedSinceTheLastReading() throws IOException {
         var gauges = new Gauges(new Paths(root));
         assertThat(gauges.strain()).as("of a kernel without the files").isEqualTo(Strain.NONE);
+        assertThat(gauges.missing()).isPresent();
         write("proc/stat", "cpu  100 0 100 700 0 0 0 100 50 0\ncpu0 1 2 3\n");
         write("proc/vmstat", "pgfault 9\noom_kill 5\n");
         gauges.strain();
@@ -81,5 +86,6 @@ class MachineTest {
         write("proc/pressure/memory", "some avg10=61.20 avg60=3.00 avg300=0.00 total=1\n");
 
         assertThat(gauges.strain()).isEqualTo(new Strain(40, 0, 61, 0, 2));
+        assertThat(gauges.missing()).isEmpty();
     }
 }

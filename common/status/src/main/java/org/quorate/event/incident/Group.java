@@ -1,9 +1,10 @@
 package org.quorate.event.incident;
 
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.ClusterEvent.NodeLost;
@@ -16,7 +17,7 @@ final class Group {
     /** The time of its latest event. */
     private long lastMillis;
     /** Its {@link NodeLost} events, from all sides of a split. */
-    private final List<HistoryEvent> losses = new ArrayList<>();
+    private final Set<Loss> losses = new LinkedHashSet<>();
     /** The lost nodes whose loss only their own records show. */
     private final Set<String> unseen = new HashSet<>();
     /** The time of its first loss. */
@@ -24,6 +25,11 @@ final class Group {
     private final Set<String> fenced = new HashSet<>();
     /** The lost nodes that are members again. */
     private final Set<String> returned = new HashSet<>();
+    /** The incident that this one has turned out to be a part of; else itself. */
+    private Group root = this;
+
+    /** The word of some nodes that another is lost, however often they give it. */
+    private record Loss(String node, List<String> seers, boolean quorate) {}
 
     Group(Incident.Kind kind, String id, List<String> subjects) {
         becomes(kind, id, subjects);
@@ -36,21 +42,29 @@ final class Group {
         subjects = newSubjects;
     }
 
+    /** All its events belong to a loss. That is never merged itself. */
+    void mergeInto(Group loss) {
+        root = loss;
+    }
+
+    Group root() {
+        return root;
+    }
+
     void isAbout(String subject) {
         subjects = List.of(subject);
     }
 
     void add(HistoryEvent one) {
-        lastMillis = Math.max(lastMillis, one.atMillis());
+        lastMillis = one.atMillis();
         if (kind != Incident.Kind.NODE_LOST) {
             return;
         }
-        if (one.event() instanceof NodeLost) {
-            losses.add(one);
+        if (one.event() instanceof NodeLost lost && losses.add(new Loss(lost.node(), one.nodes(), lost.quorate()))) {
             firstLossMillis = Math.min(firstLossMillis, one.atMillis());
             findLostNodes();
-        } else if (one.event() instanceof NodeFenced done && !done.how().equals(NodeFenced.REJOINED)) {
-            fenced.add(done.node());
+        } else if (one.event() instanceof NodeFenced done && !done.how().equals(NodeFenced.REJOINED)
+                && fenced.add(done.node())) {
             findLostNodes();
         }
     }
@@ -71,15 +85,11 @@ final class Group {
      * fenced, or if it lacked the quorum with which the other side went on.
      */
     private void findLostNodes() {
-        var outvoted = losses.stream().map(Group::loss).filter(NodeLost::quorate).map(NodeLost::node).toList();
-        var seen = losses.stream().filter(one -> fenced.contains(loss(one).node()) || !one.nodes().stream()
-                        .allMatch(seer -> fenced.contains(seer) || !loss(one).quorate() && outvoted.contains(seer)))
-                .map(one -> loss(one).node());
+        var outvoted = losses.stream().filter(Loss::quorate).map(Loss::node).collect(Collectors.toSet());
+        var seen = losses.stream().filter(one -> fenced.contains(one.node()) || !one.seers().stream()
+                        .allMatch(seer -> fenced.contains(seer) || !one.quorate() && outvoted.contains(seer)))
+                .map(Loss::node);
         subjects = Stream.concat(seen, unseen.stream()).distinct().sorted().toList();
-    }
-
-    private static NodeLost loss(HistoryEvent one) {
-        return (NodeLost) one.event();
     }
 
     /** Whether this is the loss of a node that has not returned. */
@@ -93,7 +103,7 @@ final class Group {
 
     /** Whether a further loss at this time probably has the same cause. */
     boolean takesLoss(long atMillis, long withinMillis) {
-        return returned.isEmpty() && atMillis - firstLossMillis <= withinMillis;
+        return returned.isEmpty() && Math.abs(atMillis - firstLossMillis) <= withinMillis;
     }
 
     boolean is(Incident.Kind one) {

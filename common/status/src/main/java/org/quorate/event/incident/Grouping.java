@@ -1,13 +1,16 @@
 package org.quorate.event.incident;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.Ordered;
 import org.quorate.event.ClusterEvent.ServiceChanged;
@@ -35,11 +38,14 @@ final class Grouping {
     private static final long DAY = Duration.ofDays(1).toMillis();
 
     private final List<HistoryEvent> events;
+    private final Lives lives;
+    /** The indexes of the events that may be signs of a node's loss, since its entry or its last loss. */
+    private final Map<String, Deque<Integer>> signs = new HashMap<>();
     /** The group of each event that has been placed, by the event's index. */
     private final List<Group> groups = new ArrayList<>();
     /** The latest loss of each node. */
     private final Map<String, Group> losses = new HashMap<>();
-    /** The time of each node's latest join. */
+    /** The time of each node's latest entry. */
     private final Map<String, Long> joins = new HashMap<>();
     /** What has stopped or ordered each service that is not at rest yet. */
     private final Map<String, Group> services = new HashMap<>();
@@ -59,24 +65,39 @@ final class Grouping {
 
     private Grouping(List<HistoryEvent> events) {
         this.events = events;
+        lives = new Lives(events);
     }
 
-    /** The incidents of events that are sorted by time. */
+    /** The incidents of events that are in their order. */
     static List<Incident> of(List<HistoryEvent> events) {
         var grouping = new Grouping(events);
         for (var one : events) {
             grouping.now = one;
-            if (one.event() instanceof ClusterEvent.NodeJoined joined) {
-                grouping.joins.put(joined.node(), one.atMillis());
-            }
-            var group = grouping.place();
+            grouping.noteSigns();
+            var group = grouping.place().root();
             group.add(one);
             grouping.groups.add(group);
         }
         return grouping.incidents();
     }
 
+    private List<String> entering() {
+        return lives.entering(groups.size());
+    }
+
+    private void noteSigns() {
+        for (String node : entering()) {
+            joins.put(node, now.atMillis());
+            signs.remove(node);
+        }
+        // A node that is cut off suspects the others, as they suspect it.
+        Stream.concat(endangered(now).stream(),
+                        now.event() instanceof ClusterEvent.NodeSuspected ? now.nodes().stream() : Stream.empty())
+                .forEach(node -> signs.computeIfAbsent(node, _ -> new ArrayDeque<>()).push(groups.size()));
+    }
+
     private List<Incident> incidents() {
+        groups.replaceAll(Group::root);
         var members = new LinkedHashMap<Group, List<HistoryEvent>>();
         for (int at = 0; at < events.size(); at++) {
             members.computeIfAbsent(groups.get(at), _ -> new ArrayList<>()).add(events.get(at));
@@ -89,17 +110,17 @@ final class Grouping {
     private Group place() {
         return switch (now.event()) {
             case ClusterEvent.NodeLost lost -> lost(lost.node(), Long.toString(lost.epoch()));
-            case ClusterEvent.Noticed noticed when noticed.trace() == Trace.RECORD_ENDED && isUnseenLoss(seer()) -> {
+            case ClusterEvent.Noticed _ when lives.isUnseenEnd(groups.size()) && missing(seer()).isEmpty() -> {
                 var loss = lost(seer(), "at-" + now.atMillis());
                 loss.loseUnseen(seer(), now.atMillis());
                 yield loss;
             }
-            case ClusterEvent.NodeJoined(var node, _) -> returned(List.of(node))
+            case ClusterEvent.NodeJoined(var node, _) -> returned(entering())
                     // The node itself may have recorded its quorum a moment earlier.
                     .or(() -> Optional.ofNullable(losses.get(node))
                             .filter(loss -> loss.subjects().contains(node) && isWithin(loss, MOMENT)))
                     .orElseGet(this::membership);
-            case ClusterEvent.QuorumChanged quorum -> returned(quorum.quorate() ? quorum.members() : List.of())
+            case ClusterEvent.QuorumChanged _ -> returned(now.members())
                     .or(this::ofMissingSeers).or(() -> latestLoss.filter(loss -> isWithin(loss, TOGETHER)))
                     .orElseGet(this::membership);
             case ClusterEvent.DaemonStarted _, ClusterEvent.NodeLeft _ -> ofMissingSeers()
@@ -127,21 +148,6 @@ final class Grouping {
         };
     }
 
-    /** Whether a member's record ends now, and no node records its loss. That happens when all fail together. */
-    private boolean isUnseenLoss(String node) {
-        int at = groups.size();
-        return missing(node).isEmpty()
-                && !(nextChange(events.subList(0, at).reversed(), node).orElse(null) instanceof ClusterEvent.NodeLeft)
-                && !(nextChange(events.subList(at, events.size()), node).orElse(null) instanceof ClusterEvent.NodeLost);
-    }
-
-    private static Optional<ClusterEvent> nextChange(List<HistoryEvent> among, String node) {
-        return among.stream().map(HistoryEvent::event).filter(event ->
-                event instanceof ClusterEvent.NodeJoined joined && joined.node().equals(node)
-                        || event instanceof ClusterEvent.NodeLeft left && left.node().equals(node)
-                        || event instanceof ClusterEvent.NodeLost lost && lost.node().equals(node)).findFirst();
-    }
-
     private Group lost(String node, String id) {
         var group = ofMissingSeers().or(() -> latestLoss.filter(loss -> loss.takesLoss(now.atMillis(), TOGETHER)))
                 .orElseGet(() -> new Group(Kind.NODE_LOST, "node-lost-" + node + "-" + id, List.of()));
@@ -154,21 +160,16 @@ final class Grouping {
 
     /** Moves what has led to a loss into its incident: the signs, the order, or the stop that failed. */
     private void claimSigns(String node, Group loss) {
-        for (int at = groups.size() - 1; at >= 0 && now.atMillis() - events.get(at).atMillis() <= LEAD; at--) {
+        for (int at : Objects.requireNonNullElse(signs.remove(node), List.<Integer>of())) {
             var earlier = events.get(at);
-            var group = groups.get(at);
-            if (earlier.event() instanceof ClusterEvent.NodeJoined(var joined, _) && joined.equals(node)) {
-                return;
+            if (at == groups.size() || !isNear(earlier.atMillis(), LEAD) || isEndedSilence(earlier)) {
+                continue;
             }
-            // A node that is cut off suspects the others, as they suspect it.
-            boolean own = earlier.event() instanceof ClusterEvent.NodeSuspected && earlier.nodes().contains(node);
-            if (!group.is(Kind.NODE_LOST) && (own || endangered(earlier).equals(Optional.of(node)))
-                    && !isEndedSilence(earlier)) {
+            var group = groups.get(at).root();
+            if (!group.is(Kind.NODE_LOST)) {
                 groups.set(at, loss);
                 if (group.is(Kind.ORDER) && earlier.event() instanceof Ordered || group.is(Kind.SERVICE_FAILED)) {
-                    Collections.replaceAll(groups, group, loss);
-                    services.replaceAll((_, one) -> one == group ? loss : one);
-                    commands.values().removeIf(command -> command.group() == group);
+                    group.mergeInto(loss);
                 }
             }
         }
@@ -187,7 +188,8 @@ final class Grouping {
 
     /** A node that fails just after its join was last heard a moment before the others recorded that join. */
     private boolean hasJoinedSince(String node, long millis) {
-        return joins.getOrDefault(node, Long.MIN_VALUE) > millis + MOMENT;
+        long joined = joins.getOrDefault(node, Long.MIN_VALUE);
+        return joined > millis + MOMENT && joined <= now.atMillis();
     }
 
     /** The node whose loss an event may lead to, or deals with. */
@@ -224,7 +226,7 @@ final class Grouping {
     }
 
     private Group service(ServiceChanged change) {
-        var tied = Optional.ofNullable(services.get(change.service()))
+        var tied = Optional.ofNullable(services.get(change.service())).map(Group::root)
                 .filter(group -> isWithin(group, group.isFault() ? ABANDONED : QUIET));
         Group group;
         if (change.step() == Step.LOST) {
@@ -233,7 +235,7 @@ final class Grouping {
             group = tied.filter(Group::isFault).orElseGet(() -> begin(Kind.SERVICE_FAILED,
                     change.service() + "-" + now.atMillis() / DAY + "-" + change.version(), change.service()));
             Optional.ofNullable(hungChecks.remove(change.service()))
-                    .filter(at -> now.atMillis() - events.get(at).atMillis() <= TOGETHER)
+                    .filter(at -> isNear(events.get(at).atMillis(), TOGETHER))
                     .ifPresent(at -> groups.set(at, group));
         } else {
             group = ofMissingSeers().or(() -> tied).orElseGet(this::untied);
@@ -267,8 +269,8 @@ final class Grouping {
     }
 
     private Optional<Group> commandOf(String node, long withinMillis) {
-        return Optional.ofNullable(commands.get(node)).filter(one -> now.atMillis() - one.atMillis() <= withinMillis)
-                .map(Command::group);
+        return Optional.ofNullable(commands.get(node)).filter(one -> isNear(one.atMillis(), withinMillis))
+                .map(Command::group).filter(group -> group.root() == group);
     }
 
     private Group update(ClusterEvent.ConfigChanged change) {
@@ -324,7 +326,12 @@ final class Grouping {
     }
 
     private boolean isWithin(Group group, long millis) {
-        return now.atMillis() - group.lastMillis() <= millis;
+        return isNear(group.root().lastMillis(), millis);
+    }
+
+    /** The times of two events are not in order if a clock was set back between them. */
+    private boolean isNear(long earlierMillis, long millis) {
+        return Math.abs(now.atMillis() - earlierMillis) <= millis;
     }
 
     private String seer() {

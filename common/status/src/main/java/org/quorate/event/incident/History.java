@@ -9,7 +9,7 @@ import org.quorate.protocol.ccs.NodeEvents;
 /**
  * What has happened in a cluster since some time, by the records of the nodes that have answered.
  *
- * @param events    the oldest first
+ * @param events    the oldest first. Where a clock was set back, their times are not in order
  * @param incidents in the order of their first events; each event is in exactly one
  * @param sources   the nodes that were asked, the asking one first
  */
@@ -32,9 +32,9 @@ public record History(List<HistoryEvent> events, List<Incident> incidents, List<
         sources = List.copyOf(sources);
     }
 
-    /** Merges the nodes' records. The first node's clock counts. */
-    public static History of(List<NodeEvents> records) {
-        return of(Merge.of(records), records.stream().map(one -> new Source(one.node(), one.problem(),
+    /** Merges the nodes' records. The first node's clock counts, and shows {@code nowMillis}. */
+    public static History of(List<NodeEvents> records, long nowMillis) {
+        return of(Merge.of(records, nowMillis), records.stream().map(one -> new Source(one.node(), one.problem(),
                 one.aheadMillis(), one.fromMillis() == 0 ? 0 : one.fromMillis() - one.aheadMillis())).toList());
     }
 

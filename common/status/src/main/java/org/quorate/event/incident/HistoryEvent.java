@@ -1,6 +1,7 @@
 package org.quorate.event.incident;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
 
 /**
@@ -12,5 +13,15 @@ import org.quorate.event.ClusterEvent;
 public record HistoryEvent(long atMillis, List<String> nodes, ClusterEvent event) {
     public HistoryEvent {
         nodes = List.copyOf(nodes);
+    }
+
+    /** The nodes that this event shows to be members, if it tells of a join or of quorum. */
+    public List<String> members() {
+        return switch (event) {
+            case ClusterEvent.NodeJoined(var node, _) -> Stream.concat(Stream.of(node), nodes.stream()).distinct()
+                    .toList();
+            case ClusterEvent.QuorumChanged quorum when quorum.quorate() -> quorum.members();
+            default -> List.of();
+        };
     }
 }

@@ -1,8 +1,11 @@
 package org.quorate.event.incident;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
+import org.quorate.event.Trace;
 
 /**
  * The events of one cause.
@@ -12,6 +15,9 @@ import org.quorate.event.ClusterEvent;
  * @param events   at least one, the oldest first
  */
 public record Incident(String id, Kind kind, List<String> subjects, List<HistoryEvent> events, List<Outage> outages) {
+    /** A node notes that it runs every few seconds, and power supplies hold out for different times. */
+    private static final long ONE_MOMENT_MILLIS = 6000;
+
     /** The cause of an incident. */
     public enum Kind {
         /** Nodes have failed or were cut off. Their fencing, their services' moves and their return belong to it. */
@@ -48,6 +54,20 @@ public record Incident(String id, Kind kind, List<String> subjects, List<History
     /** Whether a node or a service has failed. */
     public boolean isFault() {
         return kind == Kind.NODE_LOST || kind == Kind.SERVICE_FAILED;
+    }
+
+    /** Whether the records of several lost nodes break off at one moment, and no other node has seen them go. */
+    public boolean hasEndedTogether() {
+        var ends = new HashMap<String, Long>();
+        for (var one : events) {
+            if (one.event() instanceof ClusterEvent.Noticed noticed && noticed.trace() == Trace.RECORD_ENDED) {
+                ends.putIfAbsent(one.nodes().getFirst(), one.atMillis());
+            } else if (one.event() instanceof ClusterEvent.NodeLost && !subjects.containsAll(one.nodes())) {
+                return false;
+            }
+        }
+        return kind == Kind.NODE_LOST && subjects.size() > 1 && ends.keySet().containsAll(subjects)
+                && Collections.max(ends.values()) - Collections.min(ends.values()) <= ONE_MOMENT_MILLIS;
     }
 
     /** Its events of one type, the oldest first. */

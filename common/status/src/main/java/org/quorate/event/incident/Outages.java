@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.event.ClusterEvent.CheckTimedOut;
 import org.quorate.event.ClusterEvent.NodeLost;
@@ -19,8 +20,8 @@ final class Outages {
     private final Map<Group, List<Outage>> found = new HashMap<>();
     /** The outages that have no end yet, by service. */
     private final Map<String, Begun> open = new LinkedHashMap<>();
-    /** When each service has last started. */
-    private final Map<String, Long> lastStart = new HashMap<>();
+    /** The first check of each service that has timed out since its start, of the latest incident that has one. */
+    private final Map<String, Begun> hung = new HashMap<>();
     /** Where each service has last started. */
     private final Map<String, String> lastOwner = new TreeMap<>();
     /** When each lost node of an incident was last heard. */
@@ -44,6 +45,9 @@ final class Outages {
         for (int at = 0; at < events.size(); at++) {
             if (events.get(at).event() instanceof ServiceChanged change && !change.instance()) {
                 outages.follow(change, events.get(at).atMillis(), groups.get(at));
+            } else if (events.get(at).event() instanceof CheckTimedOut(var service, long afterMillis)) {
+                outages.hung.merge(service, new Begun(groups.get(at), "", events.get(at).atMillis() - afterMillis),
+                        (first, next) -> first.group() == next.group() ? first : next);
             } else if (events.get(at).event() instanceof Noticed noticed && noticed.trace() == Trace.RECORD_ENDED) {
                 outages.recordEnded(events.get(at).nodes().getFirst(), events.get(at).atMillis(), groups.get(at));
             }
@@ -54,17 +58,20 @@ final class Outages {
 
     private void follow(ServiceChanged change, long atMillis, Group group) {
         switch (change.step()) {
-            case STOPPING, STOP_FAILED ->
-                    open.putIfAbsent(change.service(), new Begun(group, change.node(), atMillis));
+            case STOPPING -> open.putIfAbsent(change.service(), new Begun(group, change.node(), atMillis));
+            // A stop that costs the node is part of that loss, whatever has ordered it.
+            case STOP_FAILED -> open.merge(change.service(), new Begun(group, change.node(), atMillis), (earlier, _) ->
+                    group.is(Incident.Kind.NODE_LOST) ? new Begun(group, earlier.from(), earlier.atMillis()) : earlier);
             case FAILED -> open.putIfAbsent(change.service(), new Begun(group, change.node(),
-                    hungSince(change.service(), group, atMillis)));
+                    Optional.ofNullable(hung.get(change.service())).filter(check -> check.group() == group)
+                            .map(Begun::atMillis).orElse(atMillis)));
             case LOST -> {
                 long heard = lastHeard.computeIfAbsent(group, this::lastHeard).getOrDefault(change.node(), atMillis);
                 open.merge(change.service(), new Begun(group, change.node(), heard),
                         (earlier, _) -> new Begun(group, earlier.from(), Math.min(earlier.atMillis(), heard)));
             }
             case STARTED -> {
-                lastStart.put(change.service(), atMillis);
+                hung.remove(change.service());
                 lastOwner.put(change.service(), change.node());
                 end(change.service(), change.node(), atMillis);
             }
@@ -76,24 +83,14 @@ final class Outages {
 
     /** If no member has seen a node's loss, none has recorded that of its services. */
     private void recordEnded(String node, long atMillis, Group group) {
+        if (!group.hasLostUnseen(node)) {
+            return;
+        }
         lastOwner.forEach((service, owner) -> {
-            if (owner.equals(node) && group.hasLostUnseen(node)) {
+            if (owner.equals(node)) {
                 open.putIfAbsent(service, new Begun(group, node, atMillis));
             }
         });
-    }
-
-    /** The beginning of the check whose timeout has caused a failure; the time of the failure if there was none. */
-    private long hungSince(String service, Group group, long failedMillis) {
-        long since = failedMillis;
-        for (var one : members.get(group)) {
-            if (one.event() instanceof CheckTimedOut check && check.service().equals(service)
-                    && one.atMillis() <= failedMillis
-                    && one.atMillis() > lastStart.getOrDefault(service, Long.MIN_VALUE)) {
-                since = Math.min(since, one.atMillis() - check.afterMillis());
-            }
-        }
-        return since;
     }
 
     private Map<String, Long> lastHeard(Group group) {

@@ -18,12 +18,15 @@ final class Advising {
         if (basis.cause() == Cause.UNKNOWN) {
             basis.possible().forEach(cause -> of(cause).ifPresent(advice::add));
         }
-        if (basis.cause() != Cause.ORDERED && basis.cause() != Cause.POWER_LOST) {
+        if (!List.of(Cause.ORDERED, Cause.POWER_LOST, Cause.ALL_DOWN).contains(basis.cause())) {
             if (facts.has(Trace.OOM_KILLS) || facts.has(Trace.MEMORY_PRESSURE)) {
                 advice.add(Advice.ADD_MEMORY);
             }
             if (facts.has(Trace.STOLEN_TIME)) {
                 advice.add(Advice.RELIEVE_HOST);
+            }
+            if (facts.has(Trace.GAUGE_MISSING)) {
+                advice.add(Advice.ENABLE_PRESSURE);
             }
         }
         if (basis.possible().contains(Cause.KERNEL_FAILED) || basis == Basis.WATCHDOG_FIRED) {
@@ -38,6 +41,7 @@ final class Advising {
     private static Optional<Advice> of(Cause cause) {
         return switch (cause) {
             case POWER_LOST -> Optional.of(Advice.CHECK_POWER);
+            case ALL_DOWN -> Optional.of(Advice.CHECK_SHARED);
             case PAUSED -> Optional.of(Advice.FIND_PAUSE);
             case CUT_OFF -> Optional.of(Advice.CHECK_NETWORK);
             case KERNEL_FAILED -> Optional.of(Advice.READ_CRASH);

@@ -1,5 +1,6 @@
 package org.quorate.event.loss;
 
+import static org.quorate.event.loss.Cause.ALL_DOWN;
 import static org.quorate.event.loss.Cause.CUT_OFF;
 import static org.quorate.event.loss.Cause.DAEMON_FAILED;
 import static org.quorate.event.loss.Cause.KERNEL_FAILED;
@@ -35,6 +36,7 @@ public enum Basis {
     QUORUM_DISK(STORAGE_LOST, "It could no longer use the quorum disk."),
     SYSTEM_DISK(STORAGE_LOST, "It could no longer write to its own disk."),
     FOUND_OFF(POWER_LOST, "Its fence device found it off before anything had switched it."),
+    ENDED_TOGETHER(ALL_DOWN, "Its record breaks off at the same moment as those of the others, and no node went on."),
     OFF_OR_SUSPENDED(UNKNOWN, "Its fence device found it off, but says that of a suspended machine too.", POWER_LOST,
             PAUSED),
     BOOTED_BY_ITSELF(UNKNOWN, "It booted again before anything had fenced it, and has no record of a reason.",

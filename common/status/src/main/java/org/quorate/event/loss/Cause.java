@@ -5,6 +5,8 @@ import org.quorate.event.EventKinds;
 /** Why a node was lost. Scripts rely on these values and their words. */
 public enum Cause {
     POWER_LOST("lost its power"),
+    /** All members ended at the same moment, as when the room loses its power. */
+    ALL_DOWN("went down together with all other nodes"),
     /** It stood still, and left no other trace. */
     PAUSED("stood still"),
     CUT_OFF("was cut off from the network"),

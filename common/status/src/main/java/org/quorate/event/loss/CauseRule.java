@@ -1,6 +1,6 @@
 package org.quorate.event.loss;
 
-import java.util.List;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent.FenceTried;
@@ -95,7 +95,9 @@ final class CauseRule {
 
     /** The heartbeats stopped without a warning. The node's own account comes before what others could see. */
     private Basis afterSilence() {
-        return ownReset().or(this::ranOn).or(this::crashed).or(this::seenFromOutside).orElseGet(this::unproven);
+        return ownReset().or(this::ranOn).or(this::crashed)
+                .or(() -> Optional.of(Basis.ENDED_TOGETHER).filter(_ -> facts.hasEndedWithAll()))
+                .or(this::seenFromOutside).orElseGet(this::unproven);
     }
 
     private Optional<Basis> ownReset() {
@@ -294,9 +296,8 @@ final class CauseRule {
 
     /** A node that was still on earlier in its silence did not fall silent for lack of power. */
     private boolean wasFoundOff() {
-        List<Reading> all = readings().toList();
-        return all.stream().anyMatch(off -> off.power() == Power.OFF
-                && all.stream().noneMatch(on -> on.power() == Power.ON && on.millis() < off.millis()));
+        return readings().min(Comparator.comparingLong(Reading::millis)).filter(first -> first.power() == Power.OFF)
+                .isPresent();
     }
 
     private boolean stayedOn() {

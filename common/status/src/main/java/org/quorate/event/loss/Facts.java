@@ -26,8 +26,12 @@ final class Facts {
     private static final long SILENCE = 3000;
     /** An older sign belongs to trouble that has passed. Removing a node that does not react can take this long. */
     private static final long SIGNS_LEAD = 30_000;
+    /** Of more events about one loss, those around its epoch are read. That bounds the time for any record. */
+    private static final int MOST_EVENTS = 1000;
 
     private final String node;
+    private final boolean endedWithAll;
+    private final boolean back;
     private final List<HistoryEvent> events;
     /** The nodes that have gone on without it. */
     private final List<String> survivors;
@@ -41,7 +45,12 @@ final class Facts {
 
     Facts(Incident incident, String node) {
         this.node = node;
-        events = incident.events().stream().filter(one -> isAbout(one, node)).toList();
+        endedWithAll = incident.hasEndedTogether();
+        back = incident.events().stream().dropWhile(one -> !isEndOf(one, node))
+                .anyMatch(one -> one.members().contains(node));
+        var about = incident.events().stream().filter(one -> isAbout(one, node)).toList();
+        long before = about.stream().takeWhile(one -> !isEndOf(one, node)).count();
+        events = about.stream().skip(Math.max(0, before - MOST_EVENTS / 2)).limit(MOST_EVENTS).toList();
         var losses = events.stream().filter(one -> one.event() instanceof NodeLost lost && lost.node().equals(node))
                 .toList();
         survivors = losses.stream().flatMap(one -> one.nodes().stream()).distinct().toList();
@@ -81,8 +90,10 @@ final class Facts {
         };
     }
 
-    static boolean isJoinOf(HistoryEvent one, String node) {
-        return one.event() instanceof ClusterEvent.NodeJoined joined && joined.node().equals(node);
+    static boolean isEndOf(HistoryEvent one, String node) {
+        return one.event() instanceof NodeLost lost && lost.node().equals(node)
+                || one.event() instanceof Noticed noticed && noticed.trace() == Trace.RECORD_ENDED
+                        && one.nodes().contains(node);
     }
 
     private static boolean isSilence(NodeSuspected sign) {
@@ -104,7 +115,11 @@ final class Facts {
     }
 
     boolean isBack() {
-        return events.stream().anyMatch(one -> one.atMillis() > lostAt && isJoinOf(one, node));
+        return back;
+    }
+
+    boolean hasEndedWithAll() {
+        return endedWithAll;
     }
 
     boolean isSurvivor(String other) {

@@ -15,7 +15,7 @@ import org.quorate.event.incident.Outage;
  * @param atMillis when the node was last heard, as far as that is known
  * @param back     whether it has joined again
  * @param evidence the events that the rule has read, less repetitions, the oldest first
- * @param outages  of the services that ran on the node
+ * @param outages  that the loss has caused
  */
 public record NodeLoss(String node, String incident, long atMillis, Basis basis, boolean back,
         List<HistoryEvent> evidence, List<Outage> outages, List<Advice> advice) {
@@ -35,31 +35,30 @@ public record NodeLoss(String node, String incident, long atMillis, Basis basis,
 
     /** The latest time that a node has gone, by a loss or in order; empty if the history has neither. */
     public static Optional<NodeLoss> latest(History history, String node) {
-        var loss = history.latestLoss(node).map(incident -> of(incident, node));
-        var leave = history.incidents().reversed().stream()
-                .flatMap(incident -> leave(history, incident, node).stream()).findFirst();
-        return later(history, loss, leave);
+        var loss = history.latestLoss(node);
+        var own = loss.stream().flatMap(incident -> incident.events().stream()).filter(one -> Facts.isEndOf(one, node))
+                .findFirst();
+        // A lost node may still leave its own partition, so a leave counts only after its return.
+        var since = history.events().stream().dropWhile(one -> own.isPresent() && !one.equals(own.get()))
+                .dropWhile(one -> own.isPresent() && !one.members().contains(node)).toList();
+        var after = since.reversed().stream()
+                .takeWhile(one -> !(one.event() instanceof NodeLeft left && left.node().equals(node))).toList();
+        if (after.size() == since.size()) {
+            return loss.map(incident -> of(incident, node));
+        }
+        var left = since.get(since.size() - after.size() - 1);
+        return history.incidents().reversed().stream().filter(incident -> incident.events().contains(left)).findFirst()
+                .map(incident -> new NodeLoss(node, incident.id(), left.atMillis(), Basis.LEFT,
+                        after.stream().anyMatch(one -> one.members().contains(node)),
+                        incident.events().subList(0, incident.events().indexOf(left) + 1).stream()
+                                .filter(one -> Facts.isAbout(one, node)).toList(),
+                        incident.outages().stream().filter(one -> one.from().equals(node)).toList(), List.of()));
     }
 
-    /** The second counts only after the return from the first. A lost node may still leave its own partition. */
-    private static Optional<NodeLoss> later(History history, Optional<NodeLoss> first, Optional<NodeLoss> second) {
-        return second.filter(next -> first.stream().allMatch(lost -> history.events().stream().anyMatch(one ->
-                one.atMillis() > lost.atMillis() && one.atMillis() < next.atMillis()
-                        && Facts.isJoinOf(one, lost.node())))).or(() -> first);
-    }
-
-    private static Optional<NodeLoss> leave(History history, Incident incident, String node) {
-        return incident.events().reversed().stream()
-                .filter(one -> one.event() instanceof NodeLeft left && left.node().equals(node)).findFirst()
-                .map(left -> new NodeLoss(node, incident.id(), left.atMillis(), Basis.LEFT,
-                        history.events().stream().anyMatch(one -> one.atMillis() > left.atMillis()
-                                && Facts.isJoinOf(one, node)),
-                        incident.events().stream().filter(one -> one.atMillis() <= left.atMillis()
-                                && Facts.isAbout(one, node)).toList(), outagesOf(incident, node), List.of()));
-    }
-
+    /** The services of other nodes count too, unless those were lost as well: they may have depended on its own. */
     private static List<Outage> outagesOf(Incident incident, String node) {
-        return incident.outages().stream().filter(one -> one.from().equals(node)).toList();
+        return incident.outages().stream()
+                .filter(one -> one.from().equals(node) || !incident.subjects().contains(one.from())).toList();
     }
 
     /** The cause, which is {@link Cause#UNKNOWN} unless the evidence shows one. */

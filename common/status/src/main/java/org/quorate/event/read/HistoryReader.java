@@ -67,7 +67,8 @@ public record HistoryReader(Paths paths, String program) {
     private History ask(CcsRequest.EventsQuery query, Duration limit) throws IOException {
         try (var client = FrameClient.local(StatusSocket.of(paths, "ccsd"), CcsProtocol.LOCAL,
                 Hello.of(program), FrameClient.Listener.none(), limit)) {
-            return History.of(client.ask(query, limit).nodes());
+            var reply = client.ask(query, limit);
+            return History.of(reply.nodes(), reply.clockMillis());
         } catch (RefusedException refused) {
             throw new IOException(refused.refused().line(), refused);
         }

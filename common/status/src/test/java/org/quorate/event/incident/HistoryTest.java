@@ -6,8 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.NodeSuspected;
 import org.quorate.event.ClusterEvent.Ordered;
@@ -16,11 +20,13 @@ import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.EventBytes;
 import org.quorate.event.Recorded;
 import org.quorate.event.Trace;
+import org.quorate.event.loss.NodeLoss;
 import org.quorate.protocol.ccs.NodeEvents;
 import org.quorate.testing.Sample;
 
 /** An event is written as its second, the nodes that see it, and its words. Nodes have one letter. */
 class HistoryTest {
+    private static final long NOW = 100_000_000;
     private static final String FAILOVER = """
             103 b  silent a
             103 bc lost a
@@ -199,8 +205,33 @@ class HistoryTest {
     void aClockThatHasBeenCorrectedSinceMisplacesNothing() {
         var events = FAILOVER.replace("103 b ", "102 b ").lines().map(HistoryTest::event).toList();
 
-        assertThat(History.of(List.of(record("c", events, 0, 0), record("b", events, 90_000, 0))).events())
+        assertThat(History.of(List.of(record("c", events, 0, 0), record("b", events, 90_000, 0)), NOW).events())
                 .isEqualTo(events);
+    }
+
+    @Test
+    void aStopThatCostsTheNodeHasItsOutageInThatLoss() {
+        assertThat(incidents("""
+                70 abc order web RELOCATE
+                71 abc STOPPING web a
+                90 abc STOP_FAILED web a
+                """ + FAILOVER.replace("103 bc LOST web a\n", "")).getLast()).startsWith("NODE_LOST [a]")
+                .endsWith(" web:a71-c106");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order web RESTART", "lost a", "silent a", "ended -", "FAILED web a", "hung web"})
+    @Timeout(value = 200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void fiveFullRecordsOfOneRepeatedEventAreRead(String words) {
+        var repeated = event("1000 b " + words).event();
+        byte[] events = EventBytes.of(IntStream.range(0, 80_000).mapToObj(at -> new Recorded("b", at, repeated))
+                .toList());
+
+        var history = History.of(Stream.of("b", "c").map(node -> new NodeEvents(node, "", 0, 1, events)).toList(), NOW);
+
+        assertThat(history.events()).hasSize(80_000);
+        assertThat(NodeLoss.latest(history, "a").isPresent()).isEqualTo(words.equals("lost a"));
+        assertThat(NodeLoss.latest(history, "b").isPresent()).isEqualTo(words.equals("ended -"));
     }
 
     @Test
@@ -208,7 +239,7 @@ class HistoryTest {
         var events = Stream.of("10 a order web RESTART", "20 a order web RESTART").map(HistoryTest::event).toList();
 
         assertThat(History.of(List.of(record("b", events, 0, 0), NodeEvents.missing("a", "off"),
-                record("c", events, 0, 0))).events()).isEqualTo(events);
+                record("c", events, 0, 0)), NOW).events()).isEqualTo(events);
     }
 
     @Test
@@ -228,7 +259,7 @@ class HistoryTest {
             long ofC = random.nextInt(-2000, 2000);
 
             var history = History.of(List.of(record("a", events, 0, 0), record("b", events, ofB, ofB),
-                    record("c", events, ofC, ofC)));
+                    record("c", events, ofC, ofC)), NOW);
 
             assertThat(history.events()).as("seed %d", seed).isEqualTo(History.of(events, List.of()).events());
             assertThat(history.incidents().stream().flatMap(one -> one.events().stream())).as("seed %d", seed)

@@ -42,8 +42,8 @@ class NodeLossTest {
 
     @Test
     void theCausesAreThoseThatScriptsRelyOn() {
-        assertThat(Stream.of(Cause.values()).map(Cause::word)).containsExactly("power-lost", "paused", "cut-off",
-                "kernel-failed", "daemon-failed", "storage-lost", "stop-failed", "ordered", "unknown");
+        assertThat(Stream.of(Cause.values()).map(Cause::word)).containsExactly("power-lost", "all-down", "paused",
+                "cut-off", "kernel-failed", "daemon-failed", "storage-lost", "stop-failed", "ordered", "unknown");
     }
 
     @Test

@@ -19,6 +19,8 @@ final class Retelling {
     private final List<HistoryEvent> told = new ArrayList<>();
     /** The reason that was told last for each service, until that service runs again. */
     private final Map<String, String> reasons = new HashMap<>();
+    /** The index of each sign that was told last. */
+    private final Map<Object, Integer> signs = new HashMap<>();
 
     private Retelling() {}
 
@@ -32,6 +34,7 @@ final class Retelling {
         if (one.event() instanceof ServiceChanged change) {
             told.add(new HistoryEvent(one.atMillis(), one.nodes(), withoutKnownReason(change)));
         } else if (!joinsEarlierSign(one)) {
+            signOf(one).ifPresent(sign -> signs.put(sign, told.size()));
             told.add(one);
         }
     }
@@ -48,17 +51,12 @@ final class Retelling {
 
     /** Each node records a sign by itself, with its own count of the silence. */
     private boolean joinsEarlierSign(HistoryEvent one) {
-        var sign = signOf(one);
-        for (int at = told.size() - 1; sign.isPresent() && at >= 0
-                && one.atMillis() - told.get(at).atMillis() <= TOGETHER_MILLIS; at--) {
-            var earlier = told.get(at);
-            if (signOf(earlier).equals(sign) && !earlier.nodes().containsAll(one.nodes())) {
-                told.set(at, new HistoryEvent(earlier.atMillis(), Stream.concat(earlier.nodes().stream(),
-                        one.nodes().stream()).distinct().sorted().toList(), earlier.event()));
-                return true;
-            }
-        }
-        return false;
+        var same = signOf(one).map(signs::get).filter(at -> !told.get(at).nodes().containsAll(one.nodes())
+                && Math.abs(one.atMillis() - told.get(at).atMillis()) <= TOGETHER_MILLIS);
+        same.ifPresent(at -> told.set(at, new HistoryEvent(told.get(at).atMillis(), Stream.concat(
+                told.get(at).nodes().stream(), one.nodes().stream()).distinct().sorted().toList(),
+                told.get(at).event())));
+        return same.isPresent();
     }
 
     private static Optional<Object> signOf(HistoryEvent one) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.quorate.event.ClusterEvent.FenceTried;
 import org.quorate.event.EventKinds;
 import org.quorate.event.EventText;
 import org.quorate.event.incident.History;
@@ -63,10 +64,18 @@ record LossReport(String node, Optional<NodeLoss> loss, Optional<NodeLoss> earli
         lines.addAll(display.wrapped(0, 0, reasoning(loss)));
         int width = loss.evidence().stream().mapToInt(one -> witness(one).length()).max().orElse(0);
         section("Evidence", loss.evidence().stream().map(one -> timeOfDay(one.atMillis(), clock) + "  " + witness(one)
-                + " ".repeat(width - witness(one).length() + 2) + EventText.of(one.event())).toList(), MOST_EVIDENCE,
+                + " ".repeat(width - witness(one).length() + 2) + words(one, loss)).toList(), MOST_EVIDENCE,
                 display, lines);
         section("Outages", loss.outages().stream().map(LossReport::outage).toList(), MOST_OUTAGES, display, lines);
         section("What to do", advice(loss), Integer.MAX_VALUE, display, lines);
+    }
+
+    /** What a fencing that succeeded has said is advice on a node that stays off. */
+    private static String words(HistoryEvent one, NodeLoss loss) {
+        return EventText.of(loss.back() && one.event() instanceof FenceTried tried && tried.success()
+                ? new FenceTried(tried.node(), tried.level(), tried.method(), tried.devices(), tried.kind(),
+                        tried.before(), true, tried.tookMillis(), tried.ordered(), "", tried.stopped())
+                : one.event());
     }
 
     private static void section(String title, List<String> rows, int most, Display display, List<String> lines) {
@@ -124,7 +133,7 @@ record LossReport(String node, Optional<NodeLoss> loss, Optional<NodeLoss> earli
                 "text", found.headline() + ". " + found.basis().text(), "atMs", found.atMillis(), "back", found.back(),
                 "incident", found.incident(),
                 "evidence", found.evidence().stream().map(one -> JsonText.object("atMs", one.atMillis(),
-                        "nodes", one.nodes(), "text", EventText.of(one.event()), "kind", EventKinds.nameOf(one.event()),
+                        "nodes", one.nodes(), "text", words(one, found), "kind", EventKinds.nameOf(one.event()),
                         "values", EventKinds.valuesOf(one.event()))).toList(),
                 "outages", found.outages().stream().map(one -> JsonText.object("service", one.service(),
                         "from", one.from(), "to", one.to(), "beganMs", one.beganMillis(),

@@ -21,8 +21,12 @@ record IncidentText(LatestFault fault, ClusterStatus status) {
     List<Prose> paragraphs() {
         var losses = fault.losses();
         var paragraphs = new ArrayList<Prose>();
-        losses.stream().limit(Topic.FEW).map(this::of).forEach(paragraphs::add);
-        if (losses.size() > Topic.FEW) {
+        if (fault.isBlackout()) {
+            paragraphs.add(Prose.of("All nodes went down together."));
+        } else {
+            losses.stream().limit(Topic.FEW).map(this::of).forEach(paragraphs::add);
+        }
+        if (losses.size() > Topic.FEW && !fault.isBlackout()) {
             paragraphs.add(Prose.of("Also lost: {0}.",
                     TopicText.some(losses.stream().skip(Topic.FEW).map(NodeLoss::node).toList())));
         }

@@ -12,8 +12,10 @@ import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent.NodeFenced;
 import org.quorate.event.EventKinds;
 import org.quorate.event.incident.Incident;
+import org.quorate.event.loss.Cause;
 import org.quorate.event.loss.NodeLoss;
 import org.quorate.health.ClusterStatus;
+import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.JsonText;
 
 /**
@@ -56,10 +58,18 @@ record LatestFault(Incident incident, List<NodeLoss> losses) {
         return losses.stream().mapToLong(NodeLoss::atMillis).min().orElse(incident.beganMillis());
     }
 
-    /** Whether a node awaits its fencing that this incident does not know of, since the record was read before. */
-    boolean isOlderThan(ClusterStatus status) {
-        return status.quorum().quorate() && status.nodes().stream().anyMatch(ClusterStatus.Node::lost)
-                && status.nodes().stream().noneMatch(node -> node.lost() && incident.subjects().contains(node.name()));
+    /** Whether nodes are silent or await their fencing, and this incident is about none of those absences. */
+    boolean isOlderThan(HealthReport report) {
+        var index = ProblemIndex.of(report.health());
+        var failing = report.status().nodes().stream()
+                .filter(node -> index.isSilent(node.name()) || node.lost() && report.status().quorum().quorate())
+                .map(ClusterStatus.Node::name).toList();
+        return !failing.isEmpty() && losses.stream().noneMatch(loss -> !loss.back() && failing.contains(loss.node()));
+    }
+
+    /** Whether all nodes went down together. */
+    boolean isBlackout() {
+        return !losses.isEmpty() && losses.stream().allMatch(loss -> loss.cause() == Cause.ALL_DOWN);
     }
 
     boolean wasFenced(String node) {

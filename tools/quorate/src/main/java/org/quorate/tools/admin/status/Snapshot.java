@@ -35,7 +35,7 @@ record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, O
 
     /** This snapshot with that incident, unless it has one, or the state shows that there is a later one. */
     Snapshot orWith(Optional<LatestFault> other) {
-        if (fault.isPresent() || other.isEmpty() || other.get().isOlderThan(report.status())) {
+        if (fault.isPresent() || other.isEmpty() || other.get().isOlderThan(report)) {
             return this;
         }
         return new Snapshot(new HealthReport(report.status(), report.health().afterFencing(other.get().away()),

@@ -2,11 +2,13 @@ package org.quorate.tools.admin.status;
 
 import static org.quorate.tools.admin.check.HealthReport.INDENT;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.event.EventText;
 import org.quorate.health.ClusterStatus;
 import org.quorate.health.ProblemKind;
 import org.quorate.health.Severity;
@@ -71,7 +73,7 @@ final class StatusScreen {
                 known.all().isEmpty() ? paragraph("No resources are known on this node.")
                         : table(ResourceRows.HEAD, known.rows(status))));
         snapshot.fault().ifPresent(fault -> blocks.add(entry(
-                heading("Latest incident, at {0}:", time.apply(fault.atMillis())),
+                heading("Latest incident, at {0}:", time.apply(fault.atMillis()) + ", " + age(fault)),
                 new IncidentText(fault, status).paragraphs())));
         for (int at = 0; at < topics.size(); at++) {
             var text = topics.get(at);
@@ -81,6 +83,14 @@ final class StatusScreen {
         }
         blocks.add(snapshot.single() ? List.of() : idleAcceptances());
         return blocks;
+    }
+
+    /** It changes once a minute at most, since {@code --watch} prints each change. */
+    private String age(LatestFault fault) {
+        long millis = report.nowMs() - fault.atMillis();
+        long minutes = Duration.ofMillis(millis).toMinutes();
+        return minutes < 0 ? "by a clock that was ahead" : minutes == 0 ? "less than a minute ago"
+                : (minutes == 1 ? "1 min" : EventText.time(millis)) + " ago";
     }
 
     private List<String> headline(String text) {

@@ -14,6 +14,7 @@ import org.quorate.event.ClusterEvent.Power;
 import org.quorate.event.ClusterEvent.ServiceChanged;
 import org.quorate.event.ClusterEvent.ServiceChanged.Step;
 import org.quorate.event.DeviceKind;
+import org.quorate.event.Trace;
 import org.quorate.event.incident.Incident;
 
 class IncidentTextTest {
@@ -46,7 +47,7 @@ class IncidentTextTest {
         assertThat(scene.text()).startsWith("WARNING: n3 is not back after its fencing\n").endsWith("""
                 web      started  n2
 
-                Latest incident, at 13:36:
+                Latest incident, at 13:36, 4 min ago:
                     n3 lost its power and was fenced.
                     web moved to n2, and was down for 4.2 s.
                     quorate node why n3 says more.
@@ -75,6 +76,22 @@ class IncidentTextTest {
         scene.at(0, step("web", Step.FAILED, "n1")).node("n3", "lost");
 
         assertThat(scene.text()).doesNotContain("Latest incident");
+    }
+
+    @Test
+    void anEarlierLossDoesNotPassForTheNextOneOfThatNode() {
+        n3LosesItsPower(List.of());
+        n3IsFenced(List.of());
+        scene.at(60, new ClusterEvent.NodeJoined("n3", 6));
+
+        assertThat(scene.node("n3", "lost").text()).doesNotContain("Latest incident");
+    }
+
+    @Test
+    void aBlackoutIsToldOnce() {
+        List.of("n1", "n2", "n3").forEach(node -> scene.at(0, node, ClusterEvent.Noticed.of(Trace.RECORD_ENDED, "")));
+
+        assertThat(scene.text()).containsOnlyOnce("All nodes went down together.").doesNotContain("was lost");
     }
 
     @Test
@@ -122,7 +139,7 @@ class IncidentTextTest {
                 .service("web", "started", "n1");
 
         assertThat(scene.text()).endsWith("""
-                Latest incident, at 13:36:
+                Latest incident, at 13:36, 4 min ago:
                     web failed on n1.
                     web started again on n1, after 2.0 s.
                     quorate service why web says more.

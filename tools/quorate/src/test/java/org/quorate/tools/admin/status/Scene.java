@@ -93,7 +93,11 @@ final class Scene {
 
     /** An event that n1 has recorded so many seconds after 13:36. */
     Scene at(double seconds, ClusterEvent event) {
-        events.add(new HistoryEvent(NOW_MS - 240_000 + Math.round(seconds * 1000), List.of("n1"), event));
+        return at(seconds, "n1", event);
+    }
+
+    Scene at(double seconds, String node, ClusterEvent event) {
+        events.add(new HistoryEvent(NOW_MS - 240_000 + Math.round(seconds * 1000), List.of(node), event));
         return this;
     }
 

@@ -100,7 +100,7 @@ class StatusScreenTest {
                     Cause: attempt 1 runs method 1
                     Its services start elsewhere once it is known to be off; started by hand,
                     they could run twice. If fencing keeps failing, cut its power and confirm
-                    that it is off (quorate fence confirm n3).
+                    that it is off (quorate fence confirm n3 --yes).
                     Meanwhile, quorum depends on n1, n2: one more failure there stops all
                     services.
                 """);
