@@ -6,6 +6,7 @@ import { groupBy } from './groups';
 export const causeText = (node: string, cause: string) =>
   ({
     'power-lost': t('{0} lost its power', node),
+    'all-down': t('All nodes went down together: {0}', node),
     paused: t('{0} stood still', node),
     'cut-off': t('{0} was cut off from the network', node),
     'kernel-failed': t('{0} had a kernel failure', node),
@@ -48,12 +49,13 @@ export function traceText(node: string, { trace, amount, lasting, subjects }: No
     'memory-pressure': t('Tasks on {0} waited for memory up to {1} % of the time', node, amount),
     'io-pressure': t('Tasks on {0} waited for I/O up to {1} % of the time', node, amount),
     'oom-kills': t('Processes that the OOM killer ended on {0}: {1}', node, amount),
+    'gauge-missing': t('The kernel of {0} has no {1}, so overload is not recorded', node, names),
     'reset-for-stop': t('{0} reset itself after a failed stop', node),
     'reset-for-disk': t('{0} reset itself after losing the quorum disk', node),
     reset: t('{0} reset itself', node),
     'record-ended': t('The record that {0} keeps of itself breaks off here', node),
     booted: t('{0} booted', node),
-    panic: t('The kernel of {0} panicked', node),
+    panic: t('The kernel of {0} crashed', node),
     oops: t('The kernel of {0} recorded an error', node),
     'watchdog-reset': t('{1} says that it has reset {0}', node, names),
   }[trace];

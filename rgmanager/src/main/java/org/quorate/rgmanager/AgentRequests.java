@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.quorate.protocol.rgmanager.AttributeClient;
 import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
@@ -60,8 +61,18 @@ final class AgentRequests implements ClusterAccess {
 
     /** The attribute of a node, or without one, of the cluster; empty if it is not set. */
     String value(String node, String name) {
-        return snapshot().attributes().stream().filter(one -> one.node().equals(node) && one.name().equals(name))
+        return snapshot().attributes().stream().filter(one -> one.node().equals(ownerOf(node))
+                        && one.name().equals(name) && (!one.node().isEmpty() || one.forever() == node.isEmpty()))
                 .map(Snapshot.Attribute::value).findFirst().orElse("");
+    }
+
+    /** Sets the attribute that {@link #value} reads, or deletes it. Only that of the cluster is stored. */
+    boolean set(String node, String name, String value) {
+        return write(ownerOf(node), name, node.isEmpty(), Optional.of(value).filter(text -> !text.isEmpty()));
+    }
+
+    private static String ownerOf(String node) {
+        return node.equals(AttributeClient.PASSING) ? "" : node;
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.quorate.rgmanager;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -120,12 +119,11 @@ final class LocalRequests implements FrameServer.Handler<RgRequest, RgReply, RgE
     }
 
     private void set(Session<RgReply, RgEvent> session, long id, RgRequest.SetValue write) {
-        if (attributes.write(write.node(), write.name(), write.node().isEmpty(),
-                Optional.of(write.value()).filter(text -> !text.isEmpty()))) {
+        if (attributes.set(write.node(), write.name(), write.value())) {
             session.reply(id, new RgReply.Value(write.value()));
         } else {
             session.refuse(id, new Refused("EAGAIN", "the cluster has not confirmed " + write.name(),
-                    "try again when it has quorum"));
+                    "it needs quorum, and after a cold start also the nodes that may have newer values"));
         }
     }
 

@@ -19,15 +19,34 @@ import org.quorate.config.network.NodeMulticast;
  * @param multicast heartbeats by an interface of this node's own
  * @param methods   ways to fence it, tried in this order until one succeeds
  * @param unfence   devices that let it back in, in this order
- * @param maintenance whether it runs no services for the time being
+ * @param drain     whether it runs no services for the time being
  */
 public record NodeConfig(String name, int id, int votes, int weight, Optional<AltName> altName,
         Optional<NodeMulticast> multicast, List<FenceMethod> methods, List<FenceDevice> unfence,
-        boolean maintenance) {
-    /** The attribute that keeps all services off a node. */
+        Drain drain) {
+    /** The attribute that holds the {@link Drain}. */
     public static final String MAINTENANCE = "maintenance";
     /** The id of a node that has none, in a file that is refused for it. */
     public static final int NO_ID = -1;
+
+    /** How far a node is kept free of services. */
+    public enum Drain {
+        NONE("0"),
+        /** It runs only the services that have no other place. Drills and patches drain like this. */
+        SOFT("soft"),
+        HARD("1");
+
+        private final String text;
+
+        Drain(String text) {
+            this.text = text;
+        }
+
+        /** The value of the attribute. */
+        public String text() {
+            return text;
+        }
+    }
 
     public NodeConfig {
         methods = List.copyOf(methods);
@@ -37,7 +56,12 @@ public record NodeConfig(String name, int id, int votes, int weight, Optional<Al
     /** One that runs services. */
     public NodeConfig(String name, int id, int votes, int weight, Optional<AltName> altName,
             Optional<NodeMulticast> multicast, List<FenceMethod> methods, List<FenceDevice> unfence) {
-        this(name, id, votes, weight, altName, multicast, methods, unfence, false);
+        this(name, id, votes, weight, altName, multicast, methods, unfence, Drain.NONE);
+    }
+
+    /** Whether it is drained, softly or not. */
+    public boolean maintenance() {
+        return drain != Drain.NONE;
     }
 
     /** Whether it has a fence method, besides those that {@linkplain FenceMethod#needsPacemaker need Pacemaker}. */

@@ -58,9 +58,17 @@ final class NodesReader {
             read.add(new NodeConfig(name, id, votes(node), node.number("weight", 1, Range.ANY), altName(node, name),
                     node.child("multicast").element()
                             .map(multicast -> NodeMulticast.of(Section.of(multicast, node.problems()))),
-                    fencing.methods(node), fencing.unfence(node), node.lenient().flag("maintenance", false)));
+                    fencing.methods(node), fencing.unfence(node), drain(node)));
         }
         return read;
+    }
+
+    private static NodeConfig.Drain drain(Section node) {
+        if (node.element().flatMap(element -> element.attribute(NodeConfig.MAINTENANCE))
+                .filter(NodeConfig.Drain.SOFT.text()::equals).isPresent()) {
+            return NodeConfig.Drain.SOFT;
+        }
+        return node.lenient().flag(NodeConfig.MAINTENANCE, false) ? NodeConfig.Drain.HARD : NodeConfig.Drain.NONE;
     }
 
     private String name(Section node) {

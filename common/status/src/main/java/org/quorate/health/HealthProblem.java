@@ -107,6 +107,12 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         return namesOf(ProblemKind.OF_SERVICE_ON_NODE.toArray(ProblemKind[]::new)).get(1);
     }
 
+    /** Whether it is about this node, or about a service there. */
+    public boolean isAbout(String node) {
+        return subject.equals(node)
+                || is(ProblemKind.OF_SERVICE_ON_NODE.toArray(ProblemKind[]::new)) && node().equals(node);
+    }
+
     /** The path of the resource of a {@link ProblemKind#RESOURCE_PAUSED}. */
     public String resource() {
         return namesOf(ProblemKind.RESOURCE_PAUSED).get(1);

@@ -40,7 +40,7 @@ public enum ProblemKind {
     NODE_LOST(Severity.CRITICAL, "{0} is silent and not fenced yet",
             "Its services start elsewhere once it is known to be off; started by hand, they could run"
                     + " twice. If fencing keeps failing, cut its power and confirm that it is off (`quorate fence"
-                    + " confirm {0}`)."),
+                    + " confirm {0} --yes`)."),
     NODE_CUT_OFF(Severity.CRITICAL, "{0} runs, but is cut off from {1}",
             "Repair the network between them, or the fence device. Do not confirm that it is off while it runs."),
     FILES_FROZEN(Severity.CRITICAL, "{0} is frozen on {1}",

@@ -25,7 +25,7 @@ public enum Remedy {
     AWAIT_FENCING("It starts by itself once the failed node is fenced."),
     AWAIT_ABSENT("The cluster is starting, and its services wait until {0} has joined or has been fenced. If it runs,"
             + " repair its network, as it may have the newest data; if it hangs, run `quorate node fence {0}`, or cut"
-            + " its power and run `quorate fence confirm {0}`."),
+            + " its power and run `quorate fence confirm {0} --yes`."),
     AWAIT_NODE("No member may run it now. It starts by itself once one may; `quorate service why {0}` says what rules"
             + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
@@ -74,7 +74,7 @@ public enum Remedy {
             + " set {0} {1} --limit {2}={3}`.", "service set {0} {1} --limit {2}={3}"),
     WATCH_WALK("quorate {0} is running", "It goes on by itself, driven by {1}. `quorate drill --continue` follows it,"
             + " and `quorate drill --abort` ends it.", ""),
-    AWAIT_WALK("It is drained by quorate {1}, which resumes it. Do not resume it by hand."),
+    AWAIT_WALK("It is drained by quorate {1}, which resumes it. Meanwhile it runs only what has no other place."),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog."),

@@ -47,6 +47,10 @@ public final class Journal {
     private long beganMs;
     private Optional<Terms> terms = Optional.empty();
     private boolean aborted;
+    /** Why it has only cleaned up, although no step has failed and nobody has aborted it; else empty. */
+    private String givenUp = "";
+    /** The last time at which a driver is known to have had it. */
+    private long drivenMs;
     /** The step before which a driver has last stepped down, or -1. */
     private int handedOver = -1;
     private long overMs;
@@ -123,12 +127,13 @@ public final class Journal {
             case "walk" -> {
                 digest = fields.get(1);
                 beganMs = Long.parseLong(fields.get(2));
+                drivenMs = beganMs;
             }
             case "terms" -> terms = Optional.of(new Terms(Duration.ofMillis(Long.parseLong(fields.get(1))),
                     Duration.ofMillis(Long.parseLong(fields.get(2))), Boolean.parseBoolean(fields.get(3)),
                     fields.get(4)));
             case "step" -> steps.add(new WalkStep(WalkStep.Kind.valueOf(fields.get(1)), fields.get(2), fields.get(3)));
-            case "began" -> begun.put(indexIn(fields), new Beginning(Long.parseLong(fields.get(2)), fields.get(3)));
+            case "began" -> began(indexIn(fields), new Beginning(Long.parseLong(fields.get(2)), fields.get(3)));
             case "ended" -> ended(indexIn(fields), fields);
             case "resumed" -> resumed.add(fields.get(1));
             case "event" -> events.add(new Event(Long.parseLong(fields.get(1)), fields.get(2)));
@@ -137,6 +142,8 @@ public final class Journal {
             case "outage" -> replace(new Outage(fields.get(1), fields.get(2), fields.get(3),
                     Long.parseLong(fields.get(4)), Long.parseLong(fields.get(5))));
             case "aborted" -> aborted = true;
+            case "given-up" -> givenUp = fields.get(1);
+            case "driven" -> drivenMs = Long.parseLong(fields.get(1));
             case "handed" -> handedOver = indexIn(fields);
             case "over" -> overMs = Long.parseLong(fields.get(1));
             case "seen" -> seen = true;
@@ -144,9 +151,18 @@ public final class Journal {
         }
     }
 
+    private void began(int index, Beginning beginning) {
+        begun.put(index, beginning);
+        drivenMs = beginning.atMs();
+        if (steps.get(index).kind() == WalkStep.Kind.DRAIN) {
+            resumed.remove(steps.get(index).node());
+        }
+    }
+
     /** Format 1 has no outcome, and ends a step that resumes a node only once that is done. */
     private void ended(int index, List<String> fields) {
         boolean old = fields.size() == 6;
+        drivenMs = Long.parseLong(fields.get(2));
         ended.put(index, new Ending(Long.parseLong(fields.get(2)), !old ? Outcome.valueOf(fields.get(6))
                 : Boolean.parseBoolean(fields.get(3)) ? Outcome.PASSED : Outcome.FAILED,
                 Long.parseLong(fields.get(4)), fields.get(5)));
@@ -239,6 +255,22 @@ public final class Journal {
     /** Notes that only the clean-up is left to do. */
     public void abort() {
         add("aborted");
+    }
+
+    /** Notes that only the clean-up is left to do, and that the walk counts as failed for this reason. */
+    public synchronized void giveUp(String why) {
+        add("given-up", why);
+        abort();
+    }
+
+    /** Notes that a driver has it now. */
+    public void drive(long nowMs) {
+        add("driven", nowMs);
+    }
+
+    /** The last time at which a driver is known to have had it, or else that of the order. */
+    public synchronized long drivenMs() {
+        return drivenMs;
     }
 
     /** Notes that the driver steps down, because this step is about its own node. */
@@ -372,9 +404,10 @@ public final class Journal {
                 .map(index -> steps.get(index).node()).filter(node -> !resumed.contains(node));
     }
 
-    /** A sentence for each step that has failed. */
+    /** A sentence for each step that has failed, and one if the walk was given up. */
     public synchronized List<String> failures() {
-        return ended.entrySet().stream().filter(one -> one.getValue().outcome() == Outcome.FAILED)
-                .map(one -> inWords(one.getKey()) + ", has failed: " + one.getValue().detail()).toList();
+        return Stream.concat(Stream.of(givenUp).filter(why -> !why.isEmpty()),
+                ended.entrySet().stream().filter(one -> one.getValue().outcome() == Outcome.FAILED)
+                        .map(one -> inWords(one.getKey()) + ", has failed: " + one.getValue().detail())).toList();
     }
 }

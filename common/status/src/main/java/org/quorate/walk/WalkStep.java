@@ -5,9 +5,12 @@ import org.quorate.protocol.ccs.Proof;
 /**
  * One step of a walk.
  *
- * @param subject the service, or the number of the fence method; empty for the watchdog, and for all other steps
+ * @param subject the service, the number of the fence method, or {@link #AGAIN}; else empty, also for the watchdog
  */
 public record WalkStep(Kind kind, String node, String subject) {
+    /** The subject of the drain that takes a node's resume back, because services have failed there. */
+    public static final String AGAIN = "again";
+
     /** The kinds of steps. Their names are stored. */
     public enum Kind {
         /** Runs a service on the node. */
@@ -34,7 +37,7 @@ public record WalkStep(Kind kind, String node, String subject) {
 
     /** Whether it takes back what the walk has changed, and so is also taken after a failure. */
     public boolean restores() {
-        return kind == Kind.RETURN || kind == Kind.RESUME;
+        return kind == Kind.RETURN || kind == Kind.RESUME || kind == Kind.DRAIN && subject.equals(AGAIN);
     }
 
     /** Whether it resets its node without a shutdown. */
@@ -59,7 +62,7 @@ public record WalkStep(Kind kind, String node, String subject) {
         return switch (kind) {
             case MOVE -> "run " + service + " on " + node;
             case RETURN -> "put " + service + " back on " + node;
-            case DRAIN -> "drain " + node;
+            case DRAIN -> ("drain " + node + " " + subject).strip();
             case FENCE -> "fence " + node + way;
             case CRASH -> "crash " + node + way;
             case RUN -> "run the command on " + node;

@@ -78,7 +78,18 @@ public final class WalkStore {
 
     /** The head of the open walk, if there is one. */
     public Optional<WalkNote> note() throws IOException {
-        return WalkNote.parse(values.read("", WalkNote.ATTRIBUTE));
+        var note = WalkNote.parse(values.read("", WalkNote.ATTRIBUTE));
+        return note.isPresent() && note.get().has(ended()) ? Optional.empty() : note;
+    }
+
+    /** The id of the walk that has ended without being removed; empty if there is none. */
+    public String ended() throws IOException {
+        return values.read(AttributeClient.PASSING, WalkNote.ENDED);
+    }
+
+    /** Ends a walk that the cluster cannot remove, since it stores nothing. */
+    public void hide(Journal journal) throws IOException {
+        values.write(AttributeClient.PASSING, WalkNote.ENDED, Long.toString(journal.beganMs()));
     }
 
     /** The open walk, if there is one. A further call fetches only the chunks that may have changed. */
@@ -137,6 +148,7 @@ public final class WalkStore {
             values.write("", nameOf(--chunks), "");
         }
         known = "";
+        values.write(AttributeClient.PASSING, WalkNote.ENDED, "");
     }
 
     private static String nameOf(int chunk) {

@@ -27,8 +27,8 @@ final class OutputFiles implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutputFiles.class);
     private static final String PREFIX = "agent-";
-    /** Ours, and those that the agents of servers open themselves. */
-    private static final String WATCHED = "{" + PREFIX + "*,*:*,postgres-*}.log";
+    /** Ours, those that the agents of servers open themselves, and those of drills and patches. */
+    private static final String WATCHED = "{" + PREFIX + "*,*:*,postgres-*,patch,walk}.log";
     private static final Duration SWEEP = Duration.ofSeconds(10);
     private static final Duration CLOSE_WATCH = Duration.ofMillis(100);
 
@@ -121,7 +121,7 @@ final class OutputFiles implements AutoCloseable {
             if (new LogLimit(file, most).enforce()) {
                 busy.put(file, TimeLimit.of(SWEEP));
                 if (reported.add(file)) {
-                    LOG.warn("{} is cut whenever it exceeds {} MiB; give the service a log file of its own", file,
+                    LOG.warn("{} is cut whenever it exceeds {} MiB; give its writer a log file of its own", file,
                             most >> 20);
                 }
             }

@@ -45,6 +45,8 @@ public final class DriverStarter implements Closeable {
     private boolean open;
     private boolean looking;
     private volatile boolean closed;
+    /** Whether the cluster has stored a copy since this member last started a driver. */
+    private volatile boolean hasStored;
     /** The moment at which each process is next due, by its role; absent while it is not wanted. For the thread. */
     private final Map<String, Moment> due = new HashMap<>();
     private long lastBeat;
@@ -61,7 +63,7 @@ public final class DriverStarter implements Closeable {
     /** Takes the copy that this node's disk had at the start. A patch that has ended since may have left its files. */
     public synchronized void begin(StoredAttributes copy) {
         if (!looking) {
-            stored(copy);
+            take(copy);
         }
         if (!looking && processes.hasCommands()) {
             startThread();
@@ -70,6 +72,11 @@ public final class DriverStarter implements Closeable {
 
     /** Takes each copy of the stored attributes, and returns at once. */
     public synchronized void stored(StoredAttributes copy) {
+        hasStored = true;
+        take(copy);
+    }
+
+    private void take(StoredAttributes copy) {
         open = copy.values().stream().anyMatch(one -> one.node() == 0 && one.name().equals(WalkNote.ATTRIBUTE));
         if (open) {
             unread.set(Optional.of(copy));
@@ -129,10 +136,14 @@ public final class DriverStarter implements Closeable {
         if (isDue("serve", hasWork && !processes.isServed(), Duration.ZERO)) {
             processes.startServer();
         }
-        boolean vacant = walk.isPresent() && now.quorate() && members.contains(now.self()) && drivers.isEmpty();
+        // All that is left to do for such a walk is its removal, which has to be stored.
+        boolean ended = walk.filter(note -> note.has(now.value("", WalkNote.ENDED, false).orElse(""))).isPresent();
+        boolean vacant = walk.isPresent() && now.quorate() && members.contains(now.self()) && drivers.isEmpty()
+                && (!ended || hasStored);
         if (isDue("drive", vacant, Vacancy.waitOf(now.self(), members, walk.map(WalkNote::node).orElse("")))
                 && processes.driver().isEmpty()) {
             LOG.info("starting a driver for 'quorate {}', which has none", walk.orElseThrow().command());
+            hasStored = false;
             processes.startDriver();
         }
     }

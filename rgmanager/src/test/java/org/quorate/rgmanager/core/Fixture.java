@@ -108,12 +108,18 @@ public final class Fixture {
     /** The same, with these nodes in maintenance. */
     public static ServiceConfiguration maintained(int version, int nodes, String attributes, String rm,
             int... maintained) {
+        return drained(version, nodes, attributes, rm, "1", maintained);
+    }
+
+    /** The same, with this value of their attribute {@code maintenance}. */
+    static ServiceConfiguration drained(int version, int nodes, String attributes, String rm, String kind,
+            int... maintained) {
         var text = new StringBuilder("<cluster name=\"test\" config_version=\"" + version + "\"><clusternodes>");
         for (int id = 1; id <= nodes; id++) {
             text.append("<clusternode name=\"n").append(id).append("\" nodeid=\"").append(id).append("\"");
             int node = id;
             text.append(" capacity=\"memory=8G\"");
-            text.append(IntStream.of(maintained).anyMatch(n -> n == node) ? " maintenance=\"1\"/>" : "/>");
+            text.append(IntStream.of(maintained).anyMatch(n -> n == node) ? " maintenance=\"" + kind + "\"/>" : "/>");
         }
         text.append("</clusternodes><rm ").append(attributes).append(">").append(rm).append("</rm></cluster>");
         return ServiceConfiguration.read(Xml.config(text.toString()), rules());

@@ -64,6 +64,13 @@ final class ServiceWorld {
         world.configure(() -> Fixture.maintained(next, nodes, settings, services, maintained));
     }
 
+    /** Puts the configuration in force in which a drill or patch has drained a node. */
+    void drainSoftly(String services, int node) {
+        int next = ++version;
+        int nodes = world.nodes().size();
+        world.configure(() -> Fixture.drained(next, nodes, settings, services, "soft", node));
+    }
+
     /** Asks as clusvcadm does, and lets time pass until the answer is there. */
     RgReply.Ended act(ServiceRequest request, String service, int target) {
         return (RgReply.Ended) ask(new RgRequest.Act(request, ServiceName.parse(service), target, false));

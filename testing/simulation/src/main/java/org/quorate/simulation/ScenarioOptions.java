@@ -169,6 +169,11 @@ final class ScenarioOptions {
         select(given, NamesakesScenario::of);
     }
 
+    @Option(names = "--soft-drain", description = "A node that a patch has left drained, during all faults.")
+    void softDrain(boolean given) {
+        select(given, SoftDrainScenario::of);
+    }
+
     @Option(names = "--moves", description = "Planned moves to nodes that lack something, with a fault at any step.")
     void moves(boolean given) {
         select(given, MovesScenario::of);

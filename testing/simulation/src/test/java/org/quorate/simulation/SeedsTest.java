@@ -41,6 +41,7 @@ class SeedsTest {
             new Seeds("work by hand", 160, ByHandScenario::of),
             new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
             new Seeds("stops that return early", 40, Scenario::sloppy),
+            new Seeds("a soft drain", 40, SoftDrainScenario::of),
             new Seeds("planned moves", 200, MovesScenario::of),
             new Seeds("cluster file systems", 100, FileSystemsScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));

@@ -97,7 +97,7 @@ final class MembershipSections {
                         nodeid | 1 to 2147483647 | - | required cluster | unique; 1 to 16 with a quorum disk
                         votes | 0 to 255 | 1 | now | the node's votes
                         weight | int 0.. | 1 | old never | share of lock mastering; ignored
-                        maintenance | flag | 0 | now newer | move services off this node and keep it empty
+                        maintenance | word 0 1 soft | 0 | now newer | drain it; soft admits a service that needs it
                         capacity | text | - | now newer | room for the needs of services, such as memory=64G cpu=16
                         """, altname, multicast,
                         ElementRule.of("fence", AT_MOST_ONCE, "fenced", "how to fence the node", "",

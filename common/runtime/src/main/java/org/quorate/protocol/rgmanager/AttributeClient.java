@@ -13,6 +13,9 @@ import org.quorate.wire.RefusedException;
  * root. An empty node means the cluster, whose attributes are stored. Those of a node end with its membership.
  */
 public record AttributeClient(Path socket, String program) {
+    /** In place of a node: the cluster's values that are not stored. They last as long as it has quorum. */
+    public static final String PASSING = "*";
+
     /** The value; empty if there is none. */
     public String read(String node, String name) throws IOException {
         return exchange(new RgRequest.ValueQuery(node, name));

@@ -43,7 +43,8 @@ public final class RgProtocol {
                     .with(0xC00F, ServiceOrder.ShutDown.class)
                     .with(0xC010, ServiceOrder.RunChecks.class)
                     .with(0xC011, ServiceOrder.Overrule.class)
-                    .with(0xC012, ServiceOrder.AcceptDisk.class),
+                    .with(0xC012, ServiceOrder.AcceptDisk.class)
+                    .with(0xC013, ServiceOrder.EndCopy.class),
             new Messages<RgReply>()
                     .with(1, RgReply.Services.class)
                     .with(2, RgReply.Managers.class)

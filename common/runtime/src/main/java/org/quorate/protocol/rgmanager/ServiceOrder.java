@@ -57,6 +57,17 @@ public sealed interface ServiceOrder extends RgRequest, Asks<RgReply.Ended> {
     }
 
     /**
+     * Stops a stray copy of a service, as the clean-up at rgmanager's start would, and is answered then.
+     *
+     * @param node node id
+     */
+    record EndCopy(ServiceName service, int node) implements ServiceOrder {
+        public EndCopy {
+            Objects.requireNonNull(service, "service");
+        }
+    }
+
+    /**
      * Says that a disk or volume group of a service was replaced. The cluster forgets its stored identity and the
      * service's failures, and the next start stores the disk that it finds. It is refused while the service runs.
      *

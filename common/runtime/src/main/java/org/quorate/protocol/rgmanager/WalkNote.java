@@ -1,5 +1,6 @@
 package org.quorate.protocol.rgmanager;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,11 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
     public static final String ATTRIBUTE = "quorate-walk";
     /** The attribute of the node on which the driver runs. Its value says what that waits for. */
     public static final String DRIVER = ATTRIBUTE + "-driver";
-    /** The value of that attribute while the driver waits for nothing worth a line. */
+    /** The attribute with the walk's id, and the nodes that somebody else has drained meanwhile. */
+    public static final String ADOPTED = ATTRIBUTE + "-adopted";
+    /** The passing attribute with the id of a walk that has ended while the cluster could store nothing. */
+    public static final String ENDED = ATTRIBUTE + "-ended";
+    /** The value of {@link #DRIVER} while the driver waits for nothing worth a line. */
     public static final String AT_WORK = "-";
 
     /** Release 0.5.0 takes the last part, which format 2 has added, for the end of the progress. */
@@ -48,6 +53,22 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
     /** This note with the member that drives the walk. */
     public WalkNote drivenBy(String member) {
         return new WalkNote(command, progress, chunks, id, node, drained, member);
+    }
+
+    /** Whether the drain of a node is this walk's alone, by the value of {@link #ADOPTED}. */
+    public boolean ownsDrainOf(String name, String adopted) {
+        return drained.equals(name) && !isAdopted(name, adopted);
+    }
+
+    /** Whether somebody else has drained a node during this walk, by the value of {@link #ADOPTED}. */
+    public boolean isAdopted(String name, String adopted) {
+        var words = List.of(adopted.split(" ", -1));
+        return words.lastIndexOf(name) > 0 && has(words.getFirst());
+    }
+
+    /** Whether it has this id. */
+    public boolean has(String someId) {
+        return Long.toString(id).equals(someId);
     }
 
     /** The attribute's value. */

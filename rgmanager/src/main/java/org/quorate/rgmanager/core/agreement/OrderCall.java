@@ -42,7 +42,9 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         /** The member that is asked checks its running services now. */
         RUN_CHECKS,
         /** The answer shows that all earlier messages were delivered. The steward then stores what is new. */
-        FLUSH
+        FLUSH,
+        /** The member that is asked stops its stray copy of the service. */
+        END_COPY
     }
 
     public OrderCall {

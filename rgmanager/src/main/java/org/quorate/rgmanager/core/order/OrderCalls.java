@@ -6,12 +6,16 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
+import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.OrderNames;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
+import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.policy.StartRule;
 import org.quorate.rgmanager.core.probe.SightingWrites;
 import org.quorate.rgmanager.core.replication.Replication;
@@ -65,10 +69,27 @@ public final class OrderCalls {
         }
         if (call.kind() == Kind.RESTART) {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
+        } else if (call.kind() == Kind.END_COPY) {
+            endCopy(key, ask);
         } else if (call.kind() == Kind.RUN_CHECKS) {
             checks.demand(troubles -> peerCalls.answer(key, OwnerChecks.answer(troubles)));
         } else {
             peerCalls.answer(key, answer(ask, call));
+        }
+    }
+
+    /** Only a probe's finding is stopped, and never what the cluster runs here or is about to. */
+    private void endCopy(PeerCalls.Key key, GroupMessage.Ask ask) {
+        var service = ask.service();
+        var record = context.record(service);
+        boolean found = context.configuration().has(service) && new SightingRules(context, service).strays()
+                .anyMatch(seen -> seen.node() == context.self() && !seen.is(Sighting.Kind.PROMOTED));
+        if (found && !record.frozen() && !context.isHandsOff(context.self()) && workers.of(service).isIdle()) {
+            workers.of(service).accept(new Job(ServiceRequest.INIT, 0, RequestPurpose.PLAIN, new Job.Origin.Peer(key),
+                    "ending a stray copy, " + ask.why()));
+        } else {
+            peerCalls.answer(key, new Answer(ServiceResult.TRY_AGAIN, 0, context.nameOf(context.self())
+                    + " has no copy of " + service + " that the cluster may stop now"));
         }
     }
 
@@ -108,7 +129,7 @@ public final class OrderCalls {
             case HANDS_OFF -> setHandsOff(node, OrderNames.YES);
             case HANDS_ON -> setHandsOff(node, "");
             case RELEASE -> setHandsOff(node, OrderNames.NO);
-            case RESTART, CHECK_SETTLED, RUN_CHECKS, APPLY_UPDATES -> { /* they change no shared state */ }
+            case RESTART, CHECK_SETTLED, RUN_CHECKS, APPLY_UPDATES, END_COPY -> { /* they change no shared state */ }
         }
     }
 
@@ -158,7 +179,8 @@ public final class OrderCalls {
             case MANAGE -> done(ask, Phrase.TO_MANAGE.mark() + " " + call.resource(), "");
             case END_BANS, FLUSH, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
             case CHECK_SETTLED -> settling.verdict(call);
-            case RESTART, RUN_CHECKS, APPLY_UPDATES -> throw new AssertionError(call.kind() + " has its own answer");
+            case RESTART, RUN_CHECKS, APPLY_UPDATES, END_COPY ->
+                    throw new AssertionError(call.kind() + " has its own answer");
         };
     }
 

@@ -5,6 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.rgmanager.DecisionKind;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.ServiceName;
@@ -101,6 +102,7 @@ public final class OrderRequests {
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
             case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);
             case ServiceOrder.Overrule(var service, int node) -> overrule(client, service, node);
+            case ServiceOrder.EndCopy(var service, int node) -> endCopy(client, service, node);
             case ServiceOrder.AcceptDisk(var service, var name) -> acceptDisk(client, service, name);
             case ServiceOrder.RestartResource(var service, var name) ->
                     forResource(client, service, name, Kind.RESTART);
@@ -155,6 +157,17 @@ public final class OrderRequests {
                     + context.nameOf(node));
         } else {
             send(client, service, node, Kind.OVERRULE);
+        }
+    }
+
+    private void endCopy(long client, ServiceName service, int node) {
+        if (!isDeclared(service) || !context.isOnline(node)) {
+            refuse(client, ServiceResult.INVALID, "name a service, and a node on which rgmanager runs");
+        } else if (context.members().installed().release() < Epoch.THIS_RELEASE) {
+            refuse(client, ServiceResult.INVALID, "a member runs an older release");
+        } else {
+            peerCalls.order(node, service, node, new OrderCall(Kind.END_COPY, 0), DecisionKind.BY_COMMAND + " on "
+                    + context.nameOf(context.self()), answer -> end(client, answer));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.Sighting;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.rgmanager.core.agreement.RecoveryNote;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.OrderNames;
@@ -220,6 +221,16 @@ public interface ClusterState {
     /** Whether a member is in maintenance, so that nothing is to be started there. */
     default boolean isMaintained(int node) {
         return false;
+    }
+
+    /**
+     * Whether a member's {@linkplain #isMaintained drain} gives way to a service that has no other place. Beside
+     * release 0.6.0, which lacks the word for that in cluster.conf, only the open walk tells.
+     */
+    default boolean isSoftlyDrained(int node) {
+        return !isEvacuating(node) && (configuration().isSoftlyDrained(node)
+                || attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).filter(walk ->
+                        walk.ownsDrainOf(nameOf(node), attribute(0, WalkNote.ADOPTED).orElse(""))).isPresent());
     }
 
     /** Whether a member {@linkplain #isMaintained gets no services} because it is to be fenced; only it knows that. */

@@ -359,6 +359,10 @@ public final class ServiceConfiguration {
         return cluster.nodes().stream().filter(NodeConfig::maintenance).map(NodeConfig::id).toList();
     }
 
+    boolean isSoftlyDrained(int node) {
+        return cluster.node(node).filter(one -> one.drain() == NodeConfig.Drain.SOFT).isPresent();
+    }
+
     /** How long after one status check the next one is looked for. */
     public Duration pollInterval() {
         return cluster.rm().statusPollInterval();

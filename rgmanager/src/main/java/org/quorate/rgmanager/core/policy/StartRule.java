@@ -46,7 +46,7 @@ public record StartRule(ClusterState cluster, PlacementRules rules, ServiceName 
 
     /** The obstacles that give a node the score "illegal", and that a running service leaves it for. */
     public Optional<Obstacle> bar(int node) {
-        if (isEligible(cluster, service, node)) {
+        if (!isDrained(node) && cluster.configuration().allows(service, node)) {
             return byRule(node);
         }
         return Optional.of(new Obstacle(Kind.NODE, !cluster.isMaintained(node)
@@ -56,10 +56,14 @@ public record StartRule(ClusterState cluster, PlacementRules rules, ServiceName 
 
     /** Whether a node would be barred even if the failover domain allowed it. */
     public boolean isBarredBesidesDomain(int node) {
-        return cluster.isMaintained(node) || byRule(node).isPresent();
+        return isDrained(node) || byRule(node).isPresent();
     }
 
-    /** Whether no obstacle of the kind {@link Kind#NODE} bars a node. It asks no other rule, so those may ask it. */
+    private boolean isDrained(int node) {
+        return cluster.isMaintained(node) && !new LastResort(cluster, rules, node).isOpenTo(service);
+    }
+
+    /** Whether a node is in the domain, and not drained in any way. It asks no other rule, so those may ask it. */
     public static boolean isEligible(ClusterState cluster, ServiceName service, int node) {
         return !cluster.isMaintained(node) && cluster.configuration().allows(service, node);
     }

@@ -71,7 +71,9 @@ public final class Facts {
                 context.configuration().declared().stream().filter(context.configuration()::isTied).toList(),
                 context.configuration().nodes().keySet().stream().filter(context::isHandsOff).toList(),
                 replication.findings(), new StandingOrders(context).facts(), sightings(), breaches(),
-                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).map(this::withDriver).stream()
+                context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
+                        .filter(walk -> !walk.has(context.attribute(0, WalkNote.ENDED).orElse("")))
+                        .map(this::withDriver).stream()
                         .toList(), lacks());
     }
 

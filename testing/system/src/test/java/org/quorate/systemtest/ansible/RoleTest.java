@@ -160,7 +160,7 @@ class RoleTest {
 
             String report = machines.sh(machines.machine(2), "quorate node patch --continue");
             System.out.println(report);
-            assertThat(report).containsPattern("(?s)(run the command on node. +passed.*){2}");
+            assertThat(report).containsPattern("(?s)(: run the command on node..*){2}All steps have passed");
             meter.assertAgreesWith(report);
         }
         assertThat(versions()).containsExactly(BUILT, BUILT, "");

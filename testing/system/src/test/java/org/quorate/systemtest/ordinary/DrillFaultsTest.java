@@ -38,7 +38,7 @@ class DrillFaultsTest extends OnDrilledCluster {
         sh(node(2), "sed -i '1a case $1 in " + branch + ";; esac' /etc/init.d/job");
         try {
             assertThat(quorate(3, 1, "drill --force --html /tmp/report")).contains("run shop on node2, has failed")
-                    .containsPattern("run shop on node3 +not taken").doesNotContain("PASSW0RD");
+                    .doesNotContain(": run shop on node3", "PASSW0RD");
         } finally {
             sh(node(2), "sed -i 2d /etc/init.d/job");
         }

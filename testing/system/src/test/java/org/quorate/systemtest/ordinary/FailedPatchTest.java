@@ -37,16 +37,18 @@ class FailedPatchTest extends OnDrilledCluster {
             String report = quorate(1, 1, "node patch --force -- ': > /etc/broken'");
 
             assertThat(report).contains("try services on node2, has failed", "it is broken",
-                    "Patched: node2; not patched: node3, node1").containsPattern("drain node3 +not taken");
+                    "Patched: node2; not patched: node3, node1", "node2 stays drained").doesNotContain(": drain node3");
             meter.assertAgreesWith(report);
         }
         assertThat(owner()).isEqualTo(node(1));
 
+        assertThat(sh(node(1), "quorate status")).contains("node2 is drained", "it may be unfit");
         quorate(1, 0, "node patch --node node2 --force -- rm /etc/broken");
+        sh(node(1), "quorate node resume node2");
     }
 
     @Test
-    void aCommandThatStartsACopyOfTheServiceFails() {
+    void aCommandThatStartsACopyOfTheServiceFailsAndTheCopyIsEnded() {
         cluster.nodes().forEach(node -> sh(node, """
                 install /dev/stdin /etc/init.d/mail <<'END'
                 #!/bin/sh
@@ -59,6 +61,7 @@ class FailedPatchTest extends OnDrilledCluster {
 
             assertThat(quorate(1, 1, "node patch --node node3 --hold 1 --force -- /etc/init.d/mail start"))
                     .contains("mail is active on node3, where the cluster has not started it", "node3 stays drained");
+            assertThat(NodeFiles.exists(node(3), "run/mail")).isFalse();
         } finally {
             sh(node(3), "/etc/init.d/mail stop; quorate check --now || :; quorate node resume node3");
             update(Layout.THREE.configuration(), "--force");
@@ -97,10 +100,21 @@ class FailedPatchTest extends OnDrilledCluster {
         try (var meter = cluster.meter()) {
             String report = quorate(2, 1, "node patch --node node1 --hold 1 --force -- ': > /etc/broken'");
 
-            assertThat(report).contains("resume node1, has failed", "it is broken").doesNotContain("still down");
+            assertThat(report).contains("resume node1, has failed", "it is broken", "node1 stays drained")
+                    .doesNotContain("still down");
             meter.assertAgreesWith(report);
         } finally {
             update(Layout.THREE.configuration(), "");
+        }
+    }
+
+    @Test
+    void aNodeThatThePatchHasLeftUnfitIsNotResumed() {
+        try {
+            assertThat(quorate(1, 1, "node patch --node node3 --timeout 20 --yes -- mv /etc/init.d/job /var/job"))
+                    .contains("resume node3, has failed", "node3 is not fit for services", "node3 stays drained");
+        } finally {
+            sh(node(3), "mv /var/job /etc/init.d/job; quorate node resume node3");
         }
     }
 

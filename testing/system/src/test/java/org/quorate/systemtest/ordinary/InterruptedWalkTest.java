@@ -172,6 +172,30 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void aDriverWhoseCcsdIsAwayLeavesTheStepToAnother() {
+        startWaitingPatch(2, "away");
+        Blade first = driver().orElseThrow();
+
+        sh(first, "/etc/init.d/ccsd stop");
+        sh(node(3), "touch /var/away.go");
+        cluster.await("it steps down", () -> NodeFiles.text(first, "var/log/cluster/walk.log").contains("steps down"));
+        sh(first, "/etc/init.d/ccsd start");
+
+        assertThat(finishWaitingPatch("away")).contains("All steps have passed");
+    }
+
+    /** A pipe without a reader blocks whoever opens it, as a frozen file system does. */
+    @Test
+    void aLogThatHangsHoldsUpNoStep() {
+        cluster.nodes().forEach(node -> sh(node, "cd /var/log/cluster; rm -f walk.log; mkfifo walk.log"));
+        try {
+            quorate(1, 0, "node patch --node node3 --yes -- true");
+        } finally {
+            cluster.nodes().forEach(node -> sh(node, "cd /var/log/cluster; : <> walk.log; rm walk.log"));
+        }
+    }
+
+    @Test
     void aCommandThatLostItsPowerIsNotRunAgain() {
         startWaitingPatch(1, "lost");
 
@@ -277,7 +301,7 @@ class InterruptedWalkTest extends OnDrilledCluster {
         sh(node(3), "clusvcadm -d shop");
 
         try {
-            assertThat(quorate(3, 1, "drill --continue")).containsPattern("put shop back on node1 +skipped");
+            assertThat(quorate(3, 1, "drill --continue")).contains("it does not run, and was not started");
         } finally {
             sh(node(3), "clusvcadm -e shop");
         }

@@ -14,8 +14,6 @@ import org.quorate.walk.WalkStore;
 public record OpenWalk(Paths paths) {
     /** The variable that holds the walk's id while its command runs. What that command does is part of the walk. */
     public static final String VARIABLE = "QUORATE_WALK";
-    /** The walk's id, and the nodes that somebody else has drained meanwhile. */
-    public static final String ADOPTED = WalkNote.ATTRIBUTE + "-adopted";
 
     private static final List<String> REPAIRS = Stream.of("start", "resume", "accept", "fence confirm", "service clear",
             "service accept-disk", "service overrule", "service resume", "service start", "service unlock")
@@ -40,7 +38,7 @@ public record OpenWalk(Paths paths) {
      */
     PlannedChange objectTo(PlannedChange change, String command) {
         return (crosses(change, command) ? note() : Optional.<WalkNote>empty())
-                .filter(walk -> !Long.toString(walk.id()).equals(System.getenv(VARIABLE)))
+                .filter(walk -> !walk.has(System.getenv(VARIABLE)))
                 .map(walk -> change.with(change.effect().risking(Key.OPEN_DRILL, "it crosses 'quorate " + walk.command()
                         + "' (" + walk.progress() + "); wait for its end, or run 'quorate drill --abort'")))
                 .orElse(change);
@@ -56,17 +54,16 @@ public record OpenWalk(Paths paths) {
         var walk = note();
         if (walk.isPresent() && isAdopted(node) != drained) {
             String id = Long.toString(walk.get().id());
-            var earlier = List.of(values().read("", ADOPTED).split(" "));
+            var earlier = List.of(values().read("", WalkNote.ADOPTED).split(" "));
             var others = earlier.stream().skip(1).filter(one -> earlier.getFirst().equals(id) && !one.equals(node));
-            values().write("", ADOPTED, Stream.of(Stream.of(id), others, Stream.of(node).filter(_ -> drained))
+            values().write("", WalkNote.ADOPTED, Stream.of(Stream.of(id), others, Stream.of(node).filter(_ -> drained))
                     .flatMap(some -> some).collect(Collectors.joining(" ")));
         }
     }
 
     /** Whether somebody else has drained this node during the open walk. */
     public boolean isAdopted(String node) throws IOException {
-        var words = List.of(values().read("", ADOPTED).split(" "));
-        return words.lastIndexOf(node) > 0
-                && note().filter(walk -> words.getFirst().equals(Long.toString(walk.id()))).isPresent();
+        String adopted = values().read("", WalkNote.ADOPTED);
+        return note().filter(walk -> walk.isAdopted(node, adopted)).isPresent();
     }
 }

@@ -15,7 +15,7 @@ import org.quorate.walk.Journal;
 import org.quorate.walk.Journal.Outcome;
 import org.quorate.walk.PastWalks;
 
-/** A node on which the command or the reboot of a patch has failed, or was cut short. */
+/** A node that a patch has left drained, because a step there has failed or was cut short. */
 record UnfitNode(String name, long sinceMs, String cause) {
     private static final Duration RECORD_LIMIT = Duration.ofSeconds(1);
 
@@ -31,8 +31,9 @@ record UnfitNode(String name, long sinceMs, String cause) {
     }
 
     static Optional<UnfitNode> in(Journal journal) {
-        return journal.indexes().filter(index -> journal.step(index).patches() && journal.beginning(index).isPresent()
-                && (journal.has(index, Outcome.FAILED) || journal.has(index, Outcome.STOPPED))).findFirst()
+        return journal.indexes().filter(index -> journal.step(index).patches() ? journal.beginning(index).isPresent()
+                        : journal.drained().filter(journal.step(index).node()::equals).isPresent())
+                .filter(index -> journal.has(index, Outcome.FAILED) || journal.has(index, Outcome.STOPPED)).findFirst()
                 .map(index -> {
                     var end = journal.ending(index).orElseThrow();
                     return new UnfitNode(journal.step(index).node(), end.atMs(), "it may be unfit, because its patch "

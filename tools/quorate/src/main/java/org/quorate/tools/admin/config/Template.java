@@ -122,9 +122,9 @@ record Template(String name, byte[] bytes) {
      */
     Draft over(ClusterConfig active, long nowMs) throws WrongInput {
         return draft().edited((edit, names) -> {
-            names.nodeElements().filter(node -> node.attribute(NodeConfig.MAINTENANCE).isEmpty()
-                            && active.node(node.attribute("name", "")).filter(NodeConfig::maintenance).isPresent())
-                    .forEach(node -> edit.set(node, NodeConfig.MAINTENANCE, "1"));
+            names.nodeElements().filter(node -> node.attribute(NodeConfig.MAINTENANCE).isEmpty())
+                    .forEach(node -> active.node(node.attribute("name", "")).filter(NodeConfig::maintenance)
+                            .ifPresent(one -> edit.set(node, NodeConfig.MAINTENANCE, one.drain().text())));
             if (edit.root().child(AcceptedWarning.ELEMENT).isEmpty()) {
                 active.root().children(AcceptedWarning.ELEMENT).filter(element -> AcceptedWarning.of(element)
                         .filter(warning -> warning.untilMs() > nowMs).isPresent()).forEach(element ->

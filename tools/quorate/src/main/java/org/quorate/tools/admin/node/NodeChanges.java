@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.quorate.config.NodeConfig.Drain;
 import org.quorate.config.xml.Problem;
 import org.quorate.fencing.AgentCatalogue;
 import org.quorate.health.ClusterStatus;
@@ -51,9 +52,20 @@ public final class NodeChanges {
 
     /** Drains a node, or resumes it. */
     public PlannedChange drain(String node, boolean drained) throws IOException {
-        var draft = drafts.drained(node, drained);
-        var change = new ConfigChange(active, draft, "quorate node " + (drained ? "drain" : "resume")).plan();
+        var change = update(node, drained ? Drain.HARD : Drain.NONE).plan();
         return change.with(change.effect().touching(Touched.ofNodes(List.of(active.node(node).id()))));
+    }
+
+    /** Drains a node in some way. The effect is that of a hard drain, so it objects if a service could not leave. */
+    public PlannedChange drainAs(String node, Drain kind) throws IOException {
+        var hard = drain(node, true);
+        return new PlannedChange(hard.effect(), hard.changes(), hard.settles(),
+                progress -> update(node, kind).apply(false, progress));
+    }
+
+    private ConfigChange update(String node, Drain drain) throws WrongInput {
+        return new ConfigChange(active, drafts.drained(node, drain),
+                "quorate node " + (drain == Drain.NONE ? "resume" : "drain"));
     }
 
     /** Drains or resumes a node for an administrator, whose drain no open walk lifts. */
@@ -66,9 +78,9 @@ public final class NodeChanges {
                 "node", drained ? "resume" : "drain", node);
     }
 
-    /** Resumes a node without a prediction or a wait, for a service that is down. */
-    public void resumeAtOnce(String node) throws IOException {
-        var change = new ConfigChange(active, drafts.drained(node, false), "quorate node resume");
+    /** Changes a node's drain without a prediction or a wait. */
+    public void drainAtOnce(String node, Drain drain) throws IOException {
+        var change = update(node, drain);
         if (!change.isActive()) {
             change.apply(false, new PrintWriter(Writer.nullWriter()));
         }

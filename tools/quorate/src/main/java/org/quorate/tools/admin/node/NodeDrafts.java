@@ -41,10 +41,10 @@ record NodeDrafts(Draft file, Function<String, Optional<AgentMetadata>> fenceAge
         return new Draft(NodeList.rename(file.bytes(), node, name));
     }
 
-    Draft drained(String node, boolean drained) throws WrongInput {
+    Draft drained(String node, NodeConfig.Drain drain) throws WrongInput {
         return file.edited((edit, names) -> {
-            if (drained) {
-                edit.set(names.node(node), NodeConfig.MAINTENANCE, "1");
+            if (drain != NodeConfig.Drain.NONE) {
+                edit.set(names.node(node), NodeConfig.MAINTENANCE, drain.text());
             } else {
                 edit.remove(names.node(node), NodeConfig.MAINTENANCE);
             }

@@ -1,36 +1,29 @@
 package org.quorate.tools.admin.walk;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.TimeZone;
-import java.util.stream.Collectors;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.ClockText;
-import org.quorate.tools.cli.Table;
 import org.quorate.walk.WalkReport;
 
 /** The timeline of a walk as a drawing: a row for each node with its steps, and for each service with its outages. */
 record Chart(WalkReport report) {
-    private static final int COLUMNS = 60;
-
     /** What a part of a row shows. A later constant is drawn over an earlier one. */
     enum Paint {
-        SERVICES('s', "services arrive", "#4c8c4a"),
-        DRAIN('d', "drain or resume", "#8a8a8a"),
-        COMMAND('c', "command", "#3b6fb6"),
-        RESET('r', "reboot or fencing", "#c77700"),
-        FAILED('!', "failed step", "#7b1fa2"),
-        DOWN('#', "service down", "#c62828");
+        SERVICES("services arrive", "#4c8c4a"),
+        DRAIN("drain or resume", "#8a8a8a"),
+        COMMAND("command", "#3b6fb6"),
+        RESET("reboot or fencing", "#c77700"),
+        FAILED("failed step", "#7b1fa2"),
+        DOWN("service down", "#c62828");
 
-        private final char sign;
         private final String words;
         private final String colour;
 
-        Paint(char sign, String words, String colour) {
-            this.sign = sign;
+        Paint(String words, String colour) {
             this.words = words;
             this.colour = colour;
         }
@@ -95,24 +88,5 @@ record Chart(WalkReport report) {
 
     private static String twoDigits(int number) {
         return (number < 10 ? "0" : "") + number;
-    }
-
-    /** The drawing for a terminal. Even the shortest bar gets a column. */
-    List<String> lines() {
-        var table = new ArrayList<>(List.of(List.of("", span())));
-        rows().forEach((name, bars) -> {
-            char[] row = new char[COLUMNS];
-            Arrays.fill(row, '.');
-            for (var paint : Paint.values()) {
-                bars.stream().filter(bar -> bar.paint() == paint).forEach(bar -> {
-                    int from = Math.min((int) (bar.from() * COLUMNS), COLUMNS - 1);
-                    Arrays.fill(row, from, Math.max(from + 1, (int) Math.round(bar.to() * COLUMNS)), paint.sign);
-                });
-            }
-            table.add(List.of(name, new String(row)));
-        });
-        table.add(List.of("", paints().stream().map(one -> one.sign + " " + one.words)
-                .collect(Collectors.joining("  "))));
-        return Table.lines(table);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.quorate.config.NodeConfig;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.OpenWalk;
+import org.quorate.tools.admin.lastrelease.SoftDrains;
 import org.quorate.tools.admin.node.NodeChanges;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.walk.Outage;
@@ -20,50 +21,63 @@ record Drains(StepContext context) {
         var wellness = context.wellness();
         context.patience().require(() -> context.hasBegun() ? wellness.obstacleWithout(node()) : wellness.obstacle());
         context.awaitEarlierAttempt();
-        var change = changes().drain(node(), true);
-        if (!change.changes() && !context.hasBegun()) {
+        if (!isDrained()) {
+            var change = changes().drainAs(node(), SoftDrains.kindBeside(wellness.problems()));
+            context.begin();
+            context.gate().pass(change);
+        } else if (!context.hasBegun()) {
             throw new IOException("somebody else has drained " + node());
         }
-        context.begin();
-        context.gate().pass(change);
         return holdInPatch();
     }
 
-    /** Waits for no state of the cluster, since the drain may be what stands in its way. */
+    /** Takes the resume of a patched node back, unless the failure of its trial had nothing to do with that node. */
+    Walk.Taken drainAgain() throws IOException, InterruptedException {
+        var wellness = context.wellness();
+        if (!context.hasBegun() && (isDrained() || wellness.faultOf(node()).isEmpty()
+                && !new StepChooser(context.journal()).hasLostService(node()))) {
+            return Walk.Taken.skipped("");
+        }
+        context.begin();
+        changes().drainAtOnce(node(), SoftDrains.kindBeside(wellness.problems()));
+        return Walk.Taken.PASSED;
+    }
+
+    /** Waits for no state of the other nodes, since the drain may be what stands in their way. */
     Walk.Taken resume() throws IOException, InterruptedException {
+        var journal = context.journal();
         if (isDrained() && new OpenWalk(context.paths()).isAdopted(node())) {
             return Walk.Taken.skipped("somebody else has drained " + node() + " too, so it stays drained");
+        } else if (journal.mode().patches() && !journal.cleansUp() && !context.hasBegun()) {
+            context.patience().require(() -> context.wellness().faultOf(node()));
         }
         context.begin();
         try {
             context.patience().require(this::tryResume);
         } finally {
             if (!isDrained()) {
-                context.journal().resume(node());
+                journal.resume(node());
             }
         }
-        return context.journal().cleansUp() ? Walk.Taken.PASSED : holdInPatch();
+        return journal.cleansUp() ? Walk.Taken.PASSED : holdInPatch();
     }
 
-    /** A service that is down may be about to start elsewhere, so it is watched until that is known. */
-    Walk.Taken resumeIfNeeded() throws IOException, InterruptedException {
-        var wellness = context.wellness();
-        context.patience().await(() -> context.status().services().stream()
-                .anyMatch(one -> context.journal().isDown(one.name()) && StepActions.mayComeBack(one))
-                && wellness.stranded(node()).isEmpty() ? Optional.of("a service is down") : Optional.empty());
-        var stranded = wellness.stranded(node());
-        if (stranded.isPresent() || !isDrained()) {
-            var taken = resume();
-            return taken.detail().isEmpty() ? Walk.Taken.passed(stranded.orElse("")) : taken;
+    Walk.Taken keep() throws IOException {
+        if (isDrained()) {
+            return Walk.Taken.skipped(node() + " stays drained, because it may be unfit for services");
         }
-        return Walk.Taken.skipped(node() + " stays drained, because it may be unfit for services");
+        context.journal().resume(node());
+        return Walk.Taken.PASSED;
     }
 
-    /** A node that has just booted may refuse an update for a moment. */
+    /** A node that has just booted may refuse an update for a moment. A clean-up heeds no prediction. */
     private Optional<String> tryResume() throws IOException, InterruptedException {
         try {
-            if (context.journal().outages(0).stream().anyMatch(Outage::lasts)) {
-                changes().resumeAtOnce(node());
+            if (context.journal().cleansUp()) {
+                changes().drainAtOnce(node(), NodeConfig.Drain.NONE);
+                if (context.journal().outages(0).stream().noneMatch(Outage::lasts)) {
+                    context.awaitSettled();
+                }
             } else {
                 context.gate().pass(changes().drain(node(), false));
             }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.quorate.protocol.rgmanager.AttributeClient;
 import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.WalkNote;
@@ -12,7 +13,7 @@ import org.quorate.system.Paths;
 import org.quorate.system.PrivateLock;
 import org.quorate.time.Clock;
 import org.quorate.tools.admin.change.ActiveConfig;
-import org.quorate.tools.admin.change.OpenWalk;
+import org.quorate.tools.admin.change.Patience;
 import org.quorate.tools.admin.report.Redaction;
 import org.quorate.walk.Journal;
 import org.quorate.walk.PastWalks;
@@ -38,6 +39,8 @@ public final class Driver implements Callable<Integer> {
     private static final Duration FLUSH = Duration.ofSeconds(5);
     private static final Duration BEAT = Duration.ofSeconds(1);
     private static final Duration WATCHER_WAIT = Duration.ofSeconds(3);
+    /** After a cold start, the cluster stores nothing until enough nodes are back. They get this long. */
+    private static final Duration STORE_WAIT = Duration.ofMinutes(1);
 
     private final Paths paths = Paths.ofSystem();
     private final WalkStore.Values values = WalkStore.Values.of(paths);
@@ -57,22 +60,51 @@ public final class Driver implements Callable<Integer> {
         if (alone.isEmpty()) {
             return 0;
         }
+        var trouble = DriverHealth.troubleOf(paths);
+        if (trouble.isPresent()) {
+            DriverLog.lastLine("this node cannot drive: " + trouble.get());
+            return 1;
+        }
         // rgmanager must be able to find this process before it takes the lock.
         new WalkProcesses(paths).beat();
         repeat("beat", BEAT, new WalkProcesses(paths)::beat);
         try (var _ = alone.get(); var _ = bindToRgmanager()) {
             var lock = WalkLock.tryTake(paths, LOCK_WAIT, this::halt);
             try {
-                var open = lock.isPresent() ? store.read() : Optional.<Journal>empty();
-                if (open.flatMap(Journal::terms).isPresent()) {
-                    drive(open.get());
+                if (lock.isPresent()) {
+                    stepDownWhenHung(lock.get());
+                    attend();
                 }
+            } catch (Walk.Elsewhere | IOException cause) {
+                DriverLog.lastLine("the driver steps down: " + cause.getMessage());
             } finally {
                 ending = true;
                 lock.ifPresent(WalkLock::close);
             }
         }
+        DriverLog.flush();
         return 0;
+    }
+
+    /** A process with a thread that hangs on a disk keeps its sockets even if it is killed, and so its lock. */
+    private void stepDownWhenHung(WalkLock lock) throws IOException {
+        var health = DriverHealth.ofThisThread();
+        repeat("hang", BEAT, () -> {
+            if (health.hangs(Clock.MONOTONIC.now())) {
+                DriverLog.lastLine("the driver steps down: a disk of this node hangs");
+                lock.close();
+                Runtime.getRuntime().halt(1);
+            }
+        });
+    }
+
+    private void attend() throws IOException, InterruptedException, Walk.Elsewhere {
+        var open = store.read();
+        if (open.flatMap(Journal::terms).isPresent()) {
+            drive(open.get());
+        } else if (open.isEmpty() && !store.ended().isEmpty()) {
+            remove();
+        }
     }
 
     private FrameClient<?, ?, RgEvent> bindToRgmanager() throws IOException {
@@ -92,7 +124,7 @@ public final class Driver implements Callable<Integer> {
 
     private void halt(String why) {
         if (!ending) {
-            DriverLog.line("the driver ends: " + why);
+            DriverLog.lastLine("the driver ends: " + why);
             Runtime.getRuntime().halt(1);
         }
     }
@@ -114,7 +146,7 @@ public final class Driver implements Callable<Integer> {
         });
     }
 
-    private void drive(Journal journal) throws IOException, InterruptedException {
+    private void drive(Journal journal) throws IOException, InterruptedException, Walk.Elsewhere {
         var active = ActiveConfig.read(paths);
         String self = active.quorateStatus().node();
         var scrub = Redaction.of(paths, active.draft().bytes());
@@ -123,15 +155,21 @@ public final class Driver implements Callable<Integer> {
         values.write(self, WalkNote.DRIVER, log.waiting());
         System.setErr(log.waits());
         Chore abort = () -> {
-            if (values.read("", ABORT).equals(Long.toString(journal.beganMs()))) {
+            if (List.of(values.read("", ABORT), values.read(AttributeClient.PASSING, ABORT))
+                    .contains(Long.toString(journal.beganMs()))) {
                 ledger.aborts().abort();
             }
         };
         abort.run();
-        var chores = List.of(repeat("abort", LOOK, abort), repeat("flush", FLUSH, ledger::flush),
+        Chore flush = () -> {
+            ledger.noteDriver();
+            ledger.flush();
+        };
+        var chores = List.of(repeat("abort", LOOK, abort), repeat("flush", FLUSH, flush),
                 repeat("waits", BEAT, () -> values.write(self, WalkNote.DRIVER, log.waiting())));
         var watch = new OutageWatch(journal);
         try {
+            awaitStore(ledger, active);
             if (journal.overMs() == 0) {
                 try (var _ = ServiceFeed.start(active, journal, watch)) {
                     new Walk(ledger, new StepActions(paths, ledger, watch, scrub), self, log).run();
@@ -140,14 +178,30 @@ public final class Driver implements Callable<Integer> {
                 log.over();
             }
             finish(ledger);
-        } catch (Walk.Elsewhere own) {
-            DriverLog.line("the driver steps down: " + own.getMessage());
         } finally {
             for (var chore : chores) {
                 chore.interrupt();
                 chore.join();
             }
             values.write(self, WalkNote.DRIVER, "");
+        }
+    }
+
+    private void awaitStore(Ledger ledger, ActiveConfig active) throws IOException, InterruptedException {
+        var refusal = new Patience(STORE_WAIT).await(() -> {
+            try {
+                ledger.save(store.note().orElseThrow(() -> new IOException("it has ended")));
+            } catch (Ledger.Unstored refused) {
+                active.quorateStatus();
+                if (!ledger.journal().isAborted()) {
+                    return Optional.of(refused.getMessage());
+                }
+                ledger.giveUpStoring();
+            }
+            return Optional.empty();
+        });
+        if (refusal.isPresent()) {
+            ledger.giveUpStoring();
         }
     }
 
@@ -168,9 +222,18 @@ public final class Driver implements Callable<Integer> {
         } catch (IOException full) {
             DriverLog.line("cannot keep the report: " + full.getMessage());
         }
-        for (String name : List.of(ABORT, SEEN, NodeTurns.RELAYED, OpenWalk.ADOPTED)) {
+        if (ledger.stores()) {
+            remove();
+        } else {
+            store.hide(journal);
+        }
+    }
+
+    private void remove() throws IOException {
+        for (String name : List.of(ABORT, SEEN, NodeTurns.RELAYED, WalkNote.ADOPTED)) {
             values.write("", name, "");
         }
+        values.write(AttributeClient.PASSING, ABORT, "");
         store.delete();
         // A watcher may have come too late.
         values.write("", SEEN, "");

@@ -4,6 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.time.Duration;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.quorate.event.ClusterEvent.WalkChanged;
@@ -19,6 +25,12 @@ import org.quorate.walk.WalkReport;
 /** What the driver says: in its log, in the record of events, and to the commands that watch. */
 final class DriverLog implements Walk.Progress {
     private static final int LONGEST_LINE = 600;
+    private static final int MOST_WAITING = 1000;
+    private static final Duration FLUSH_LIMIT = Duration.ofMillis(50);
+    /** The log's disk may hang. Its lines are dropped then, and no step waits. */
+    private static final ExecutorService WRITER = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MOST_WAITING), Thread.ofPlatform().daemon().name("log").factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     private final EventRecorder recorder;
     private final Journal journal;
@@ -32,7 +44,20 @@ final class DriverLog implements Walk.Progress {
     }
 
     static void line(String text) {
-        System.out.println(ClockText.local().numeric(System.currentTimeMillis() / 1000) + " " + Table.printable(text));
+        String line = ClockText.local().numeric(System.currentTimeMillis() / 1000) + " " + Table.printable(text);
+        WRITER.execute(() -> System.out.println(line));
+    }
+
+    /** A line just before the end of the process. */
+    static void lastLine(String text) {
+        line(text);
+        flush();
+    }
+
+    /** Waits a moment for the lines to be written. */
+    static void flush() {
+        CompletableFuture.runAsync(System.out::flush, WRITER)
+                .completeOnTimeout(null, FLUSH_LIMIT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     static WalkChanged event(Journal journal, WalkChanged.Stage stage, String node, String text) {

@@ -44,17 +44,23 @@ record NodeCommands(StepContext context) {
         var answer = turns().take("run");
         if (answer.is("lost")) {
             throw new IOException(node() + " went down, or the command was killed, so its result is unknown; it is not"
-                    + " run again. See " + LOG + " on " + node());
+                    + " run again. See " + LOG + " on " + node() + endCopies());
         } else if (!answer.is("0")) {
-            throw new IOException("the command has " + ending(answer) + "; see " + LOG + " on " + node());
+            throw new IOException("the command has " + ending(answer) + "; see " + LOG + " on " + node()
+                    + endCopies());
         } else if (answer.text().equals("reboots")) {
             context.patience().require(readings::whyNotBack);
             context.note(node() + " has rejoined");
         }
         context.patience().require(() -> takesPart() ? Optional.empty()
                 : Optional.of(node() + " has taken no part in the cluster since the command"));
-        context.wellness().requireNoCopyOn(node());
+        new StrayCopies(context).requireNone();
         return Walk.Taken.passed(readings.whyNotBack().isEmpty() ? NodeResets.BY_COMMAND : "");
+    }
+
+    /** A command that has not succeeded may have started a service too. Returns the end of a sentence. */
+    private String endCopies() throws IOException {
+        return takesPart() ? new StrayCopies(context).end().map(words -> "; " + words).orElse("") : "";
     }
 
     /** The command may reboot the node, so it begins only if a reboot would. */
@@ -89,8 +95,10 @@ record NodeCommands(StepContext context) {
             if (answer.is("unbegun")) {
                 return Walk.Taken.skipped("");
             }
-            return answer.is("0") && answer.text().isEmpty() ? Walk.Taken.PASSED : new Walk.Taken(Outcome.STOPPED,
-                    answer.is("lost") ? "the result of the command is unknown" : "the command has " + ending(answer));
+            String copies = endCopies();
+            return answer.is("0") && answer.text().isEmpty() && copies.isEmpty() ? Walk.Taken.PASSED
+                    : new Walk.Taken(Outcome.STOPPED, (answer.is("lost") ? "the result of the command is unknown"
+                            : "the command has " + ending(answer)) + copies);
         } catch (IOException silent) {
             return new Walk.Taken(Outcome.STOPPED, "the command may still run, because " + silent.getMessage());
         }

@@ -104,7 +104,7 @@ final class NodeResets {
             case ResetEffect.Release() -> release();
             case ResetEffect.Note(var line) -> context.note(line);
             case ResetEffect.RecordProof() -> recordProof();
-            case ResetEffect.RequireNoCopy() -> context.wellness().requireNoCopyOn(node);
+            case ResetEffect.RequireNoCopy() -> new StrayCopies(context).requireNone();
         }
     }
 

@@ -87,10 +87,9 @@ record ReportText(WalkReport report) {
                 events().stream().map(one -> List.of(clock.numeric(one.atMs() / 1000), one.text()))).toList();
     }
 
+    /** A terminal has shown the steps already. */
     String text() {
-        return Stream.of(report.outages().isEmpty() ? List.of(NO_OUTAGE) : Table.lines(outages()),
-                        new Chart(report).lines(), Table.lines(timeline()), Table.lines(steps()))
-                .map(lines -> "\n" + String.join("\n", lines) + "\n").reduce("", String::concat);
+        return "\n" + (report.outages().isEmpty() ? NO_OUTAGE : String.join("\n", Table.lines(outages()))) + "\n";
     }
 
     String json(String cluster, Conclusion end, List<String> notes) {

@@ -40,7 +40,7 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
             case MOVE -> new ServiceMoves(context).move();
             case TRY -> new ServiceMoves(context).tryOut();
             case RETURN -> new ServiceMoves(context).putBack();
-            case DRAIN -> new Drains(context).drain();
+            case DRAIN -> context.step().restores() ? new Drains(context).drainAgain() : new Drains(context).drain();
             case RESUME -> new Drains(context).resume();
             case ASK -> new NodeCommands(context).askForWork();
             case RUN -> new NodeCommands(context).run();
@@ -71,8 +71,13 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
     }
 
     @Override
-    public Walk.Taken resumeIfNeeded(int index) throws IOException, InterruptedException {
-        return new Drains(contextOf(index)).resumeIfNeeded();
+    public Walk.Taken keepDrained(int index) throws IOException {
+        return new Drains(contextOf(index)).keep();
+    }
+
+    @Override
+    public Optional<String> trouble() {
+        return DriverHealth.troubleOf(paths);
     }
 
     @Override
@@ -87,7 +92,7 @@ record StepActions(Paths paths, Ledger ledger, OutageWatch watch, UnaryOperator<
         new RecordedOutages(ledger.journal()).read(paths);
     }
 
-    static boolean mayComeBack(ClusterStatus.Service service) {
+    private static boolean mayComeBack(ClusterStatus.Service service) {
         return !service.isRecordedAs(ServiceState.DISABLED) && !service.isRecordedAs(ServiceState.FAILED);
     }
 

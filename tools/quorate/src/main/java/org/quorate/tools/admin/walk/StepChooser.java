@@ -1,5 +1,6 @@
 package org.quorate.tools.admin.walk;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,8 +24,8 @@ record StepChooser(Journal journal) {
     /** Ends a step that an abort has found under way. */
     record Stop(int index) implements Turn {}
 
-    /** Resumes a node that may be unfit, but only if a service has no other place. */
-    record ResumeIfNeeded(int index) implements Turn {}
+    /** Ends the step that would resume a node, because that may be unfit. */
+    record KeepDrained(int index) implements Turn {}
 
     /** Leaves a step that is about this very node to another member. */
     record HandOver(int index) implements Turn {}
@@ -70,21 +71,40 @@ record StepChooser(Journal journal) {
         }
         return open.stream().filter(this::hasToRestore).findFirst().<Turn>map(index ->
                 journal.step(index).kind() == Kind.RESUME && mayBeUnfit(journal.step(index).node())
-                        ? new ResumeIfNeeded(index) : new Take(index)).orElse(new Finish());
+                        ? new KeepDrained(index) : new Take(index)).orElse(new Finish());
     }
 
-    /**
-     * The steps to add when this one has failed. A patch has no others that put services back, because it leaves them
-     * where they have gone.
-     */
+    /** The steps to add when this one has failed. */
     List<WalkStep> waysBack(int index) {
-        if (!journal.mode().patches() || journal.cleansUp() || journal.step(index).patches()) {
-            return List.of();
+        var step = journal.step(index);
+        var ways = new ArrayList<WalkStep>();
+        if (journal.cleansUp() || journal.beginning(index).isEmpty()) {
+            return ways;
+        } else if (step.kind() == Kind.RESUME && journal.drained().isPresent()) {
+            ways.add(step);
         }
+        if (journal.mode().patches() && !step.patches()) {
+            ways.addAll(returns(index));
+            if (step.kind() == Kind.TRY || step.kind() == Kind.RESUME && journal.drained().isEmpty()) {
+                ways.add(new WalkStep(Kind.DRAIN, step.node(), WalkStep.AGAIN));
+            }
+        }
+        return ways;
+    }
+
+    /** A patch has no other steps that put services back, because it leaves them where they have gone. */
+    private List<WalkStep> returns(int index) {
         var moved = movedBy(index);
         return moved.stream().map(Outage::service).distinct().map(service -> new WalkStep(Kind.RETURN, moved.stream()
                         .filter(one -> one.service().equals(service)).findFirst().orElseThrow().from(), service))
                 .filter(step -> !journal.steps().contains(step)).toList();
+    }
+
+    /** Whether a service has stopped on a node during the step there that has failed. */
+    boolean hasLostService(String node) {
+        return any(index -> journal.step(index).node().equals(node) && journal.has(index, Outcome.FAILED)
+                && movedBy(index).stream().anyMatch(one -> one.from().equals(node)
+                        && one.beganMs() <= journal.ending(index).orElseThrow().atMs()));
     }
 
     /** The outages since a step began. */

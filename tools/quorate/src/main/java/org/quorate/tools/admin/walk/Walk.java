@@ -1,7 +1,9 @@
 package org.quorate.tools.admin.walk;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.quorate.walk.Journal.Outcome;
+import org.quorate.walk.WalkStep;
 
 /**
  * Carries out what the {@link StepChooser} says, and stores each result.
@@ -18,7 +20,8 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
 
     /**
      * The cluster, as far as a walk acts on it. Each call may be repeated after an interruption. An
-     * {@link IOException} is the failure of the step, unless it is a {@link Ledger.Unstored}.
+     * {@link IOException} is the failure of the step, unless it is a {@link Ledger.Unstored}, or the driver has
+     * {@link #trouble}.
      */
     interface Actions {
         /**
@@ -31,8 +34,11 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
         /** Ends a step that is under way. It passes if its work is done already. */
         Taken stop(int index) throws IOException, InterruptedException;
 
-        /** Takes a step that resumes a node, but only if a service has no other place. */
-        Taken resumeIfNeeded(int index) throws IOException, InterruptedException;
+        /** Ends a step that resumes a node, without doing that. */
+        Taken keepDrained(int index) throws IOException, InterruptedException;
+
+        /** Why the driver's own node cannot take a step now; empty if it can. */
+        Optional<String> trouble();
 
         /** Gives the services that are down the time to come back, so that the report has their whole outage. */
         void awaitServices() throws IOException, InterruptedException;
@@ -54,7 +60,7 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
         }
     }
 
-    /** The walk has come to the node on which it runs. */
+    /** The driver steps down, and leaves its step open for the next. */
     static final class Elsewhere extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -75,6 +81,7 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
     void run() throws IOException, InterruptedException, Elsewhere {
         var journal = ledger.journal();
         while (journal.overMs() == 0) {
+            ledger.noteDriver();
             boolean cleansUp = journal.cleansUp();
             var turn = new StepChooser(journal).next(self);
             if (cleansUp != journal.cleansUp()) {
@@ -84,8 +91,7 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
                 case StepChooser.Take(int index) -> attempt(index, cleansUp, () -> actions.take(index));
                 case StepChooser.Skip(int index) -> attempt(index, cleansUp, () -> Taken.skipped(""));
                 case StepChooser.Stop(int index) -> attempt(index, cleansUp, () -> actions.stop(index));
-                case StepChooser.ResumeIfNeeded(int index) ->
-                        attempt(index, cleansUp, () -> actions.resumeIfNeeded(index));
+                case StepChooser.KeepDrained(int index) -> attempt(index, cleansUp, () -> actions.keepDrained(index));
                 case StepChooser.HandOver(int index) -> {
                     if (!journal.isHandedOver(self)) {
                         journal.handOver(index);
@@ -121,6 +127,7 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
             } else if (failure instanceof Ledger.Unstored || failure instanceof InterruptedException) {
                 throw failure;
             }
+            requireVerdict(index, cleansUp, failure);
             // Every further driver would meet the same internal error.
             taken = new Taken(Outcome.FAILED, failure instanceof IOException ? String.valueOf(failure.getMessage())
                     : "internal error: " + failure);
@@ -129,5 +136,17 @@ record Walk(Ledger ledger, Actions actions, String self, Progress progress) {
         journal.end(index, taken.outcome(), actions.scrub(taken.detail()).strip(), ledger.now());
         ledger.save(taken.outcome() == Outcome.FAILED ? "it has failed at " : "it has passed ", index, "");
         progress.ended(index);
+    }
+
+    /** Steps down if a failure says nothing about the step, or if it would leave the walk's own drain behind. */
+    private void requireVerdict(int index, boolean cleansUp, Exception failure) throws Elsewhere {
+        var journal = ledger.journal();
+        var trouble = actions.trouble();
+        if (trouble.isPresent()) {
+            throw new Elsewhere(trouble.get());
+        } else if (cleansUp && failure instanceof IOException && journal.step(index).kind() == WalkStep.Kind.RESUME
+                && journal.drained().isPresent()) {
+            throw new Elsewhere(actions.scrub(String.valueOf(failure.getMessage())));
+        }
     }
 }

@@ -163,6 +163,7 @@ public final class WalkOptions {
                 say("'quorate " + last.get().command() + "' has ended at "
                         + ClockText.local().numeric(last.get().overMs() / 1000)
                         + (continues ? "." : ", while nobody watched. To run it once more, repeat the command."));
+                printPlan(last.get(), notes);
                 start.see(last.get());
                 return new Ended(last.get(), Conclusion.of(last.get()), notes);
             }
@@ -254,15 +255,20 @@ public final class WalkOptions {
     private void printPlan(Journal journal, List<String> notes) {
         for (int index = 0; index < journal.steps().size(); index++) {
             say(index + 1 + ". " + journal.steps().get(index).words()
-                    + journal.ending(index)
-                    .map(end -> switch (end.outcome()) {
-                        case PASSED -> " (done)";
-                        case SKIPPED -> " (skipped)";
-                        case FAILED -> " (failed)";
-                        case STOPPED -> " (aborted)";
-                    }).orElse(""));
+                    + journal.ending(index).map(WalkOptions::inBrackets).orElse(""));
         }
         notes.forEach(this::say);
+    }
+
+    /** The verdict tells why a step has failed. */
+    private static String inBrackets(Journal.Ending end) {
+        String detail = end.detail().isEmpty() ? "" : ": " + end.detail();
+        return switch (end.outcome()) {
+            case PASSED -> " (done" + detail + ")";
+            case SKIPPED -> " (skipped" + detail + ")";
+            case FAILED -> " (failed)";
+            case STOPPED -> " (aborted" + detail + ")";
+        };
     }
 
     private boolean isConfirmed() {

@@ -9,6 +9,7 @@ import org.quorate.event.ClusterEvent.WalkChanged;
 import org.quorate.event.read.HistoryReader;
 import org.quorate.event.store.EventRecorder;
 import org.quorate.health.ClusterStatus;
+import org.quorate.protocol.rgmanager.AttributeClient;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Patience;
@@ -150,9 +151,14 @@ record WalkStart(Paths paths) {
                 .filter(node -> status.nodes().stream().noneMatch(one -> one.name().equals(node) && one.rgmanager()))
                 .forEach(new NodeOrders(paths, open)::endCommandOn);
         var values = WalkStore.Values.of(paths);
-        values.write("", Driver.ABORT, Long.toString(open.beganMs()));
-        if (store().note().isEmpty()) {
-            values.write("", Driver.ABORT, "");
+        String id = Long.toString(open.beganMs());
+        try {
+            values.write("", Driver.ABORT, id);
+            if (store().note().isEmpty()) {
+                values.write("", Driver.ABORT, "");
+            }
+        } catch (IOException unstored) {
+            values.write(AttributeClient.PASSING, Driver.ABORT, id);
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -35,15 +36,18 @@ final class ModelCluster implements WalkStore.Values {
     String owner = "c";
     /** The step that fails after it has begun, in words. */
     String failing = "";
-    /** Whether the service has no other place than the drained node. */
-    boolean stranded;
+    /** How many more actions fail because the driver's own ccsd is away. */
+    int outages;
+    /** How many more resumes are refused. */
+    int refusals;
     /** The number of writes and actions until the driver loses its power. */
     int powerLeft = Integer.MAX_VALUE;
     /** The number of writes and actions until a colleague aborts. */
     int abortLeft = Integer.MAX_VALUE;
+    long nowMs = 1000;
     private Ledger driven;
-    private long nowMs = 1000;
     private boolean troubled;
+    private boolean isCcsdAway;
 
     /** The end of a driver. */
     static final class PowerCut extends Error {
@@ -132,6 +136,12 @@ final class ModelCluster implements WalkStore.Values {
             ledger.begin(index);
             assertThat(step.restores() || !aborted).as("after an abort: " + step.words()).isTrue();
             needPower();
+            isCcsdAway = outages-- > 0;
+            if (isCcsdAway) {
+                throw new IOException("Connection refused");
+            } else if (step.kind() == Kind.RESUME && refusals-- > 0) {
+                throw new IOException("it is still drained");
+            }
             actions.add(step.words());
             act(step);
             needPower();
@@ -163,7 +173,7 @@ final class ModelCluster implements WalkStore.Values {
                     }
                 }
                 case RESUME -> {
-                    assertThat(!unfit.contains(node) || stranded).as("an unfit node is resumed").isTrue();
+                    assertThat(unfit).as("an unfit node is resumed").doesNotContain(node);
                     drained.remove(node);
                     ledger.journal().resume(node);
                 }
@@ -187,12 +197,13 @@ final class ModelCluster implements WalkStore.Values {
         }
 
         @Override
-        public Walk.Taken resumeIfNeeded(int index) throws IOException, InterruptedException {
-            try {
-                return stranded ? take(index) : Walk.Taken.skipped("");
-            } catch (Walk.Elsewhere impossible) {
-                throw new AssertionError(impossible);
-            }
+        public Walk.Taken keepDrained(int index) {
+            return Walk.Taken.skipped("");
+        }
+
+        @Override
+        public Optional<String> trouble() {
+            return Optional.of("ccsd does not answer").filter(_ -> isCcsdAway);
         }
 
         @Override

@@ -36,8 +36,8 @@ class ReportTest {
 
         assertThat(report.steps()).map(WalkReport.Step::outageMs).containsExactly(29_000L, 29_000L);
         assertThat(new ReportText(report).text().strip())
-                .matches("(?s)Service .*\nweb +29.0 s +1 +29.0 s +runs on a\n.*")
-                .containsPattern("\nweb +\\.{2}#{29}\\.{29}\n").containsPattern("\na +\\.!\\.{28}d\\.{29}\n")
+                .matches("Service .*\nweb +29.0 s +1 +29.0 s +runs on a");
+        assertThat(new ReportText(report).timeline()).map(List::getLast)
                 .containsSubsequence("step 1 begins: drain a", "web stops on a", "web runs on a");
     }
 

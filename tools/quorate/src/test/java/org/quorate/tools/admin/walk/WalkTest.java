@@ -32,21 +32,20 @@ class WalkTest {
 
     @ParameterizedTest(name = "{0}, {1}")
     @CsvSource(delimiter = '|', textBlock = """
-        # mode  | fails                   | stranded | last actions                           | drained | owner
-          PATCH | nothing                 | false    | reboot c, resume c                     | []      | a
-          PATCH | run the command on a    | false    | drain a, run the command on a          | [a]     | c
-          PATCH | run the command on a    | true     | run the command on a, resume a         | []      | c
-          PATCH | reboot b                | false    | run the command on b, reboot b         | [b]     | a
-          PATCH | try services on a       | false    | try services on a, put it back on c    | []      | c
-          PATCH | drain b                 | false    | drain b, resume b                      | []      | a
-          FENCE | nothing                 | false    | resume c, put it back on c             | []      | c
-          FENCE | drain c                 | false    | drain c, resume c, put it back on c    | []      | c
-          FENCE | fence a by its watchdog | false    | resume a, put it back on c             | []      | c
+        # mode  | fails                   | last actions                                        | drained | owner
+          PATCH | nothing                 | reboot c, resume c                                  | []      | a
+          PATCH | run the command on a    | drain a, run the command on a                       | [a]     | c
+          PATCH | reboot b                | run the command on b, reboot b                      | [b]     | a
+          PATCH | try services on a       | try services on a, put it back on c, drain a again  | [a]     | c
+          PATCH | resume a                | resume a, drain a again                             | [a]     | c
+          PATCH | drain b                 | drain b, resume b                                   | []      | a
+          FENCE | nothing                 | resume c, put it back on c                          | []      | c
+          FENCE | drain c                 | drain c, resume c, put it back on c                 | []      | c
+          FENCE | fence a by its watchdog | resume a, put it back on c                          | []      | c
         """)
-    void afterAFailureOnlyWhatIsFitIsRestored(WalkMode mode, String failing, boolean stranded, String last,
-            String drained, String owner) throws Exception {
+    void afterAFailureOnlyWhatIsFitIsRestored(WalkMode mode, String failing, String last, String drained, String owner)
+            throws Exception {
         cluster.failing = failing;
-        cluster.stranded = stranded;
 
         var journal = walk(mode);
 
@@ -74,6 +73,41 @@ class WalkTest {
 
         assertThat(cluster.actions).allMatch(action -> action.endsWith(" b"));
         assertThat(cluster.owner).isEqualTo("c");
+    }
+
+    @Test
+    void aDriverWhoseCcsdIsAwayGivesNoVerdict() throws Exception {
+        cluster.order(WalkMode.PATCH);
+        cluster.outages = 1;
+
+        assertThatThrownBy(() -> cluster.drive("d", false)).isInstanceOf(Walk.Elsewhere.class);
+
+        assertThat(cluster.drive("e", false).failures()).isEmpty();
+    }
+
+    @Test
+    void aResumeThatIsRefusedIsRepeatedUntilItIsDone() throws Exception {
+        cluster.order(WalkMode.FENCE);
+        cluster.refusals = 2;
+
+        assertThatThrownBy(() -> cluster.drive("d", false)).isInstanceOf(Walk.Elsewhere.class);
+
+        assertThat(cluster.drive("d", false).failures()).singleElement().asString().contains("resume a, has failed");
+        assertThat(cluster.drained).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59, true", "61, false", "-61, false"})
+    void afterAnHourWithoutADriverNoNodeIsFenced(int minutes, boolean goesOn) throws Exception {
+        cluster.order(WalkMode.FENCE);
+        assertThatThrownBy(() -> cluster.drive("b", false)).isInstanceOf(Walk.Elsewhere.class);
+        cluster.nowMs += minutes * 60_000L;
+
+        var end = Conclusion.of(cluster.drive("d", false));
+
+        assertThat(cluster.actions.contains("fence b by its watchdog")).isEqualTo(goesOn);
+        assertThat(end.result()).isEqualTo(goesOn ? Conclusion.Result.PASSED : Conclusion.Result.FAILED);
+        assertThat(cluster.drained).isEmpty();
     }
 
     @Test
@@ -115,13 +149,14 @@ class WalkTest {
         var plan = ModelCluster.plan(mode);
         cluster.owner = ModelCluster.NODES.get(random.nextInt(3));
         cluster.failing = random.nextBoolean() ? plan.get(random.nextInt(plan.size())).words() : "";
-        cluster.stranded = random.nextInt(4) == 0;
+        cluster.refusals = random.nextInt(4) == 0 ? 3 : 0;
         cluster.order(mode);
         cluster.abortLeft = random.nextInt(500);
         var end = Optional.<Journal>empty();
         for (int drivers = 0; end.isEmpty(); drivers++) {
             assertThat(drivers).as("drivers").isLessThan(1000);
             cluster.powerLeft = random.nextInt(40);
+            cluster.outages = random.nextInt(8) == 0 ? 1 : 0;
             try {
                 end = Optional.of(cluster.drive(ModelCluster.NODES.get(random.nextInt(3)), false));
             } catch (ModelCluster.PowerCut | Walk.Elsewhere _) {
@@ -131,9 +166,9 @@ class WalkTest {
             }
         }
         var journal = end.get();
-        assertThat(cluster.drained).containsAll(cluster.stranded ? List.of() : cluster.unfit)
+        assertThat(cluster.drained).containsAll(cluster.unfit)
                 .containsExactlyElementsOf(journal.drained().stream().toList());
-        if (cluster.stranded || !mode.patches() || !journal.cleansUp()) {
+        if (!mode.patches() || !journal.cleansUp()) {
             assertThat(cluster.drained).isEmpty();
         }
         if (!journal.cleansUp()) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.system.Paths;
 import org.quorate.walk.Journal;
@@ -40,26 +39,10 @@ class WellnessTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        # kind       | advice        | down for ms | ran before | in the domain | stranded
-        service-down | await-node    | 0           | true       | true          | true
-        service-down | await-retry   | 0           | true       | true          | true
-        service-down | await-fencing | 60000       | true       | true          | false
-        service-down | await-node    | 0           | false      | true          | false
-        service-down | await-node    | 0           | true       | false         | false
-        no-primary   | no-primary    | 1000        | true       | true          | false
-        no-primary   | no-primary    | 6000        | true       | true          | true
-        no-primary   | await-fencing | 6000        | true       | true          | false
-        """)
-    void aServiceNeedsTheDrainedNodeOnlyIfNothingElseWouldStartIt(String kind, String advice, long downMs, boolean ran,
-            boolean allowed, boolean stranded) {
-        var wellness = of(WalkMode.PATCH);
-        if (ran) {
-            wellness.journal().down(WEB, "b", 0);
-        }
-        var problem = new HealthProblem(kind, "critical", WEB, List.of("web"), "", "", "", 0, "", advice, List.of(), 0,
-                "", List.of());
+    @CsvSource({"NODE_LACKS, b, true", "NODE_LACKS, c, false", "STARTS_AT_BOOT, b, true", "NO_FAILOVER, b, false"})
+    void aNodeIsJudgedOnlyByItsOwnFaults(ProblemKind kind, String node, boolean unfit) {
+        var problems = List.of(ProblemKind.MAINTENANCE.ofNode("b"), kind.ofService(WEB, node));
 
-        assertThat(wellness.withoutPlace(List.of(problem), _ -> allowed, downMs).isPresent()).isEqualTo(stranded);
+        assertThat(of(WalkMode.PATCH).faultIn(problems, "b").isPresent()).isEqualTo(unfit);
     }
 }

@@ -1,6 +1,7 @@
 package org.quorate.tools.ccs.edit;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -117,7 +118,7 @@ final class AttributeEdits {
             case "off" -> false;
             default -> throw Refusal.of("maintenance must be on or off, not " + options.words().get(1));
         };
-        if (wanted && !isMaintained(node)) {
+        if (wanted && !node.attribute(MAINTENANCE, "0").equals("1")) {
             file.edit().set(node, MAINTENANCE, "1");
         } else if (!wanted) {
             file.edit().remove(node, MAINTENANCE);
@@ -126,6 +127,6 @@ final class AttributeEdits {
 
     /** Whether a node is to have no services. */
     static boolean isMaintained(Element node) {
-        return node.attribute(MAINTENANCE, "0").equals("1");
+        return List.of("1", NodeConfig.Drain.SOFT.text()).contains(node.attribute(MAINTENANCE, "0"));
     }
 }
