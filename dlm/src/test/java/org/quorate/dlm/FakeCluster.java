@@ -54,7 +54,7 @@ final class FakeCluster implements Closeable {
         nodes.put(id, node);
         victims.remove(id);
         node.server = FrameServer.open(LocalAcceptor.at(node.paths.socket("cmand")), CmanProtocol.LOCAL,
-                new Hello(Hello.PROTOCOL, "c", "node" + number, "cmand"), new Handler(id));
+                new Hello(Hello.PROTOCOL, "c", "node" + number, "cmand"), new Handler(id, node));
         install();
         return node.paths;
     }
@@ -101,15 +101,20 @@ final class FakeCluster implements Closeable {
 
     private final class Handler implements FrameServer.Handler<CmanRequest, CmanReply, CmanEvent> {
         private final NodeId id;
+        private final Node node;
 
-        Handler(NodeId id) {
+        Handler(NodeId id, Node node) {
             this.id = id;
+            this.node = node;
         }
 
         @Override
         public void received(Session<CmanReply, CmanEvent> session, long request, CmanRequest asked) {
             synchronized (FakeCluster.this) {
-                var node = nodes.get(id);
+                if (nodes.get(id) != node) {
+                    // The request was on its way when the node failed.
+                    return;
+                }
                 switch (asked) {
                     case CmanRequest.StatusQuery() -> session.reply(request, new CmanReply.Status("Cluster-Member", 1,
                             "c", 1, epoch, 1, -1, 1, List.of(), 1, List.of(), "node" + id, id.number(), List.of(),
