@@ -101,18 +101,26 @@ class PeersTest {
         private void accept() {
             try {
                 while (true) {
-                    var in = server.accept();
-                    var out = new Socket();
-                    out.bind(new InetSocketAddress(in.getInetAddress(), 0));
-                    out.connect(to);
-                    open.add(in);
-                    open.add(out);
-                    Thread.ofVirtual().start(() -> carry(in, out, bytes));
-                    Thread.ofVirtual().start(() -> carry(out, in, Integer.MAX_VALUE));
+                    relay(server.accept());
                 }
             } catch (IOException closed) {
                 assertThat(server.isClosed()).isTrue();
             }
+        }
+
+        private void relay(Socket in) throws IOException {
+            var out = new Socket();
+            open.add(in);
+            open.add(out);
+            try {
+                out.bind(new InetSocketAddress(in.getInetAddress(), 0));
+                out.connect(to);
+            } catch (IOException notListening) {
+                in.close();
+                return;
+            }
+            Thread.ofVirtual().start(() -> carry(in, out, bytes));
+            Thread.ofVirtual().start(() -> carry(out, in, Integer.MAX_VALUE));
         }
 
         private void carry(Socket from, Socket onward, int limit) {

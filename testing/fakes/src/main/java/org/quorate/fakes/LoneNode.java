@@ -175,7 +175,8 @@ public final class LoneNode implements Closeable {
                             Optional.empty()));
                 }
                 case DlmRequest.Unlock unlock -> unlocks.execute(() -> {
-                    held.remove(locks.remove(unlock.lock()));
+                    // Its client may have gone meanwhile.
+                    Optional.ofNullable(locks.remove(unlock.lock())).ifPresent(held::remove);
                     session.reply(id, new DlmReply.Completed(unlock.lock(), LockStatus.EUNLOCK, LockMode.IV, 0,
                             Optional.empty()));
                 });

@@ -113,6 +113,8 @@ final class Grouping {
             case ClusterEvent.Noticed _ when lives.isUnseenEnd(groups.size()) && missing(seer()).isEmpty() -> {
                 var loss = lost(seer(), "at-" + now.atMillis());
                 loss.loseUnseen(seer(), now.atMillis());
+                // What starts next is a recovery, whatever was ordered before.
+                services.clear();
                 yield loss;
             }
             case ClusterEvent.NodeJoined(var node, _) -> returned(entering())
