@@ -159,6 +159,12 @@ public sealed interface ClusterEvent {
                 boolean success, long tookMillis, boolean ordered, String error) {
             this(node, level, method, devices, kind, before, success, tookMillis, ordered, error, false);
         }
+
+        /** This run as it is told once its node is back. The words of a success are advice on a node that is off. */
+        public FenceTried inRetrospect() {
+            return new FenceTried(node, level, method, devices, kind, before, success, tookMillis, ordered,
+                    success ? "" : error, stopped);
+        }
     }
 
     /**

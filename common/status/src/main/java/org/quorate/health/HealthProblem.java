@@ -52,7 +52,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     }
 
     /** This problem with the remedy that fits the cluster's state. */
-    HealthProblem advised(Remedy better, String... more) {
+    public HealthProblem advised(Remedy better, String... more) {
         var all = Stream.concat(names.stream(), Stream.of(more)).toList();
         String text = better.filled(all);
         return new HealthProblem(kind, severity, subject, names, better.title(all).orElse(title), cause, text, sinceMs,

@@ -75,6 +75,8 @@ public enum Remedy {
     WATCH_WALK("quorate {0} is running", "It goes on by itself, driven by {1}. `quorate drill --continue` follows it,"
             + " and `quorate drill --abort` ends it.", ""),
     AWAIT_WALK("It is drained by quorate {1}, which resumes it. Meanwhile it runs only what has no other place."),
+    RESUME_WHEN_FIT("It runs only what has no other place. When it is fit for services, run `quorate node resume {0}`.",
+            "node resume {0}"),
     ADD_VOTE("One failure there stops all services. Add a node, a quorum disk or an arbiter."),
     ADD_METHOD_OR_WATCHDOG("If both fail together, services wait for a person. Add a second fence method, or a"
             + " watchdog."),

@@ -99,11 +99,12 @@ class SoftDrainTest extends OrderCases {
 
     /** Beside release 0.6.0, cluster.conf has a hard drain. */
     @ParameterizedTest
-    @CsvSource({"n1, '', 1", "n1, 7 n1, 0", "n3, '', 0"})
-    void aHardDrainGivesWayOnlyIfItIsTheOpenWalks(String drainedByWalk, String adopted, int owner) {
+    @CsvSource({"n1, '', '', 1", "n1, 7 n1, '', 0", "n1, '', 7, 0", "n3, '', '', 0"})
+    void aHardDrainGivesWayOnlyIfItIsTheOpenWalks(String drainedByWalk, String adopted, String soft, int owner) {
         startOnPair(APP);
         store(WalkNote.ATTRIBUTE, new WalkNote("node patch", "", 1, 7, "", drainedByWalk, "").text());
         store(WalkNote.ADOPTED, adopted);
+        store(WalkNote.SOFT, soft);
         cluster.update(services, 1);
         cluster.pass(30);
 

@@ -25,6 +25,8 @@ public record WalkNote(String command, String progress, int chunks, long id, Str
     public static final String DRIVER = ATTRIBUTE + "-driver";
     /** The attribute with the walk's id, and the nodes that somebody else has drained meanwhile. */
     public static final String ADOPTED = ATTRIBUTE + "-adopted";
+    /** The attribute with the id of a walk whose drains are soft in cluster.conf. So a hard one is not its own. */
+    public static final String SOFT = ATTRIBUTE + "-soft";
     /** The passing attribute with the id of a walk that has ended while the cluster could store nothing. */
     public static final String ENDED = ATTRIBUTE + "-ended";
     /** The value of {@link #DRIVER} while the driver waits for nothing worth a line. */

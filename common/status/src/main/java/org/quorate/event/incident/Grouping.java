@@ -47,8 +47,10 @@ final class Grouping {
     private final Map<String, Group> losses = new HashMap<>();
     /** The time of each node's latest entry. */
     private final Map<String, Long> joins = new HashMap<>();
-    /** What has stopped or ordered each service that is not at rest yet. */
+    /** What has stopped each service that is not at rest yet. */
     private final Map<String, Group> services = new HashMap<>();
+    /** The latest order about each service, until that service takes a step. The order may cause none. */
+    private final Map<String, Group> orders = new HashMap<>();
     /** The index of each service's check that has timed out, until the service's next failure. */
     private final Map<String, Integer> hungChecks = new HashMap<>();
     /** The latest command of each node, with its event. */
@@ -115,6 +117,7 @@ final class Grouping {
                 loss.loseUnseen(seer(), now.atMillis());
                 // What starts next is a recovery, whatever was ordered before.
                 services.clear();
+                orders.clear();
                 yield loss;
             }
             case ClusterEvent.NodeJoined(var node, _) -> returned(entering())
@@ -228,7 +231,9 @@ final class Grouping {
     }
 
     private Group service(ServiceChanged change) {
-        var tied = Optional.ofNullable(services.get(change.service())).map(Group::root)
+        var ordered = Optional.ofNullable(orders.get(change.service())).map(Group::root)
+                .filter(group -> current.equals(Optional.of(group)) || isWithin(group, TOGETHER));
+        var tied = ordered.or(() -> Optional.ofNullable(services.get(change.service())).map(Group::root))
                 .filter(group -> isWithin(group, group.isFault() ? ABANDONED : QUIET));
         Group group;
         if (change.step() == Step.LOST) {
@@ -245,6 +250,7 @@ final class Grouping {
         if (change.instance() || change.step() == Step.PART_FAILED) {
             return group;
         }
+        orders.remove(change.service());
         if (List.of(Step.STARTED, Step.DISABLED, Step.FROZEN, Step.THAWED).contains(change.step())) {
             services.remove(change.service());
         } else {
@@ -259,7 +265,7 @@ final class Grouping {
         if (group.is(Kind.ORDER) && group.subjects().isEmpty() && !order.subject().isEmpty()) {
             group.isAbout(order.subject());
         }
-        services.put(order.subject(), group);
+        orders.put(order.subject(), group);
         current = Optional.of(group);
         return group;
     }

@@ -1,8 +1,11 @@
 package org.quorate.event.incident;
 
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.Trace;
@@ -56,18 +59,27 @@ public record Incident(String id, Kind kind, List<String> subjects, List<History
         return kind == Kind.NODE_LOST || kind == Kind.SERVICE_FAILED;
     }
 
-    /** Whether the records of several lost nodes break off at one moment, and no other node has seen them go. */
-    public boolean hasEndedTogether() {
+    /** The last members, if their records break off one right after the other and no node has gone on; else none. */
+    public Set<String> endedTogether() {
         var ends = new HashMap<String, Long>();
+        var witnesses = new HashSet<String>();
         for (var one : events) {
             if (one.event() instanceof ClusterEvent.Noticed noticed && noticed.trace() == Trace.RECORD_ENDED) {
                 ends.putIfAbsent(one.nodes().getFirst(), one.atMillis());
-            } else if (one.event() instanceof ClusterEvent.NodeLost && !subjects.containsAll(one.nodes())) {
-                return false;
+            } else if (one.event() instanceof ClusterEvent.NodeLost) {
+                witnesses.addAll(one.nodes());
             }
         }
-        return kind == Kind.NODE_LOST && subjects.size() > 1 && ends.keySet().containsAll(subjects)
-                && Collections.max(ends.values()) - Collections.min(ends.values()) <= ONE_MOMENT_MILLIS;
+        ends.keySet().retainAll(subjects);
+        var last = new ArrayList<String>();
+        for (String node : ends.keySet().stream().sorted(Comparator.comparing(ends::get)).toList()) {
+            if (!last.isEmpty() && ends.get(node) - ends.get(last.getLast()) > ONE_MOMENT_MILLIS) {
+                last.clear();
+            }
+            last.add(node);
+        }
+        return kind == Kind.NODE_LOST && last.size() > 1 && ends.keySet().containsAll(witnesses) ? Set.copyOf(last)
+                : Set.of();
     }
 
     /** Its events of one type, the oldest first. */

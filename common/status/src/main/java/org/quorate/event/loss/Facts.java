@@ -45,7 +45,7 @@ final class Facts {
 
     Facts(Incident incident, String node) {
         this.node = node;
-        endedWithAll = incident.hasEndedTogether();
+        endedWithAll = incident.endedTogether().contains(node);
         back = incident.events().stream().dropWhile(one -> !isEndOf(one, node))
                 .anyMatch(one -> one.members().contains(node));
         var about = incident.events().stream().filter(one -> isAbout(one, node)).toList();

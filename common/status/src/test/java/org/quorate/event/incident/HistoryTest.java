@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.NodeSuspected;
@@ -106,6 +107,25 @@ class HistoryTest {
                 162 ab joined b
                 165 ab STARTED web b
                 """)).endsWith("NODE_LOST [a, b] [100, 101, 160, 161, 162, 165] web:a100-b165");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"104, 108, a b c", "108, 109, b c", "101, 109, ''"})
+    void theLastMembersEndTogetherIfEachFollowsTheOneBefore(int second, int third, String together) {
+        var events = Stream.of("100 a ended -", "101 bc lost a", second + " b ended -", third + " c ended -");
+
+        assertThat(History.of(events.map(HistoryTest::event).toList(), List.of()).latestFault().orElseThrow()
+                .endedTogether().stream().sorted().collect(Collectors.joining(" "))).isEqualTo(together);
+    }
+
+    @Test
+    void anOrderThatMovesNothingDoesNotGetTheMovesOfALaterDrill() {
+        assertThat(incidents("""
+                10 a  order web RESET_FAILURES
+                30 a  drill BEGAN
+                40 ab STOPPING web a
+                41 ab STARTED web b
+                """)).containsExactly("ORDER [web] [10]", "WALK [drill] [30, 40, 41] web:a40-b41");
     }
 
     @Test

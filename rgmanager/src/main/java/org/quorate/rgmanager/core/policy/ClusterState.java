@@ -229,8 +229,10 @@ public interface ClusterState {
      */
     default boolean isSoftlyDrained(int node) {
         return !isEvacuating(node) && (configuration().isSoftlyDrained(node)
-                || attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse).filter(walk ->
-                        walk.ownsDrainOf(nameOf(node), attribute(0, WalkNote.ADOPTED).orElse(""))).isPresent());
+                || attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
+                        .filter(walk -> !walk.has(attribute(0, WalkNote.SOFT).orElse("")))
+                        .filter(walk -> walk.ownsDrainOf(nameOf(node), attribute(0, WalkNote.ADOPTED).orElse("")))
+                        .isPresent());
     }
 
     /** Whether a member {@linkplain #isMaintained gets no services} because it is to be fenced; only it knows that. */

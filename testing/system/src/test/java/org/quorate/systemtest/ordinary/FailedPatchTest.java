@@ -8,6 +8,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that go wrong. A node's file /etc/broken makes the service's start fail there, and /etc/dying its run. */
 @Tag("installed")
@@ -169,9 +171,10 @@ class FailedPatchTest extends OnDrilledCluster {
         sh(node(3), "rm /run/go /run/began; quorate node resume node3");
     }
 
-    @Test
-    void theDrainOfAColleagueIsNotLifted() {
-        assertThat(quorate(1, 0, "node patch --node node3 --force -- quorate node drain node3"))
+    @ParameterizedTest
+    @ValueSource(strings = {"quorate node drain node3", "ccs_tool maintenance node3 on"})
+    void theDrainOfAColleagueIsNotLifted(String command) {
+        assertThat(quorate(1, 0, "node patch --node node3 --force -- " + command))
                 .contains("somebody else has drained node3");
 
         assertThat(sh(node(1), "quorate status")).contains("node3 is drained");

@@ -244,6 +244,15 @@ class InterruptedWalkTest extends OnDrilledCluster {
     }
 
     @Test
+    void aLateWatcherGetsOnlyTheEndOfAFlood() {
+        quorate(1, 0, "node patch --node node3 --yes --no-wait -- 'seq 3000000; : > /var/flooded; sleep 987'");
+        cluster.await("the flood", () -> NodeFiles.exists(node(3), "var/flooded"));
+
+        assertThat(sh(node(2), "quorate drill --abort")).hasSizeLessThan(20_000).contains("It was aborted");
+        sh(node(1), "quorate node resume node3");
+    }
+
+    @Test
     void theReportNamesTheKernelAfterAReboot() {
         assertThat(quorate(1, 0, "node patch --node node3 --reboot --hold 1 --yes"))
                 .contains("node3 runs kernel " + sh(node(3), "uname -r").strip());

@@ -51,6 +51,7 @@ class PairPatchTest extends OnDrilledCluster {
 
         assertThat(quorate(2, 0, "node why node1")).contains("Cause: power-lost").doesNotContain("switch it on");
         assertThat(quorate(2, 0, "node why node2")).contains("Cause: all-down");
-        assertThat(quorate(2, 0, "history")).containsPattern("(?s)All nodes went down together.*\\d  node1 was lost\n");
+        assertThat(quorate(2, 0, "history")).containsPattern("(?s)All nodes went down together.*\\d  node1 was lost\n")
+                .doesNotContain("switch it on");
     }
 }

@@ -73,9 +73,15 @@ class WalkStormTest {
 
             strike(blow, victim);
 
+            cluster.await("the service runs", () -> cluster.owner().isPresent());
+            cluster.await("the end of the walk", () -> {
+                // A fence device leaves a node off that it has found off.
+                cluster.nodes().forEach(Blade::powerOn);
+                var status = node(2).run("quorate", "status");
+                return status.success() && status.out().contains(" is quorate ") && !status.out().contains("not known")
+                        && !status.out().matches("(?s).*quorate (drill|node patch).* (is running|has not finished).*");
+            });
             cluster.awaitHealth();
-            cluster.await("the end of the walk", () -> !node(1).run("quorate", "status").out()
-                    .matches("(?s).*quorate (drill|node patch).* (is running|has not finished).*"));
             resumeExplainedDrains();
             assertThat(cluster.service().twoOwners()).as("seed %d", seed).isEmpty();
         }
@@ -100,11 +106,6 @@ class WalkStormTest {
                     victim.run("rm", "-f", SlowDisk.STALLS);
                 }
             }
-            // A fence device leaves a node off that it has found off.
-            cluster.await("all nodes are on", () -> {
-                cluster.nodes().forEach(Blade::powerOn);
-                return cluster.nodes().stream().allMatch(node -> NodeFiles.daemon(node, "rgmanager").isPresent());
-            });
         }
 
         private void resumeExplainedDrains() {

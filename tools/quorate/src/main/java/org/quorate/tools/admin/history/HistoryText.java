@@ -38,7 +38,8 @@ public record HistoryText(History history, ClockText times) {
     static String title(Incident incident) {
         String subjects = String.join(", ", incident.subjects().stream().map(EventText::service).toList());
         return switch (incident.kind()) {
-            case NODE_LOST -> incident.hasEndedTogether() ? "All nodes went down together: " + subjects
+            case NODE_LOST -> incident.endedTogether().size() == incident.subjects().size()
+                    ? "All nodes went down together: " + subjects
                     : subjects + (incident.subjects().size() == 1 ? " was lost" : " were lost");
             case SERVICE_FAILED -> subjects + " failed";
             case ORDER -> incident.all(ClusterEvent.Ordered.class).findFirst()

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.event.ClusterEvent;
 import org.quorate.event.ClusterEvent.ServiceChanged;
@@ -21,11 +23,16 @@ final class Retelling {
     private final Map<String, String> reasons = new HashMap<>();
     /** The index of each sign that was told last. */
     private final Map<Object, Integer> signs = new HashMap<>();
+    /** The nodes that are members after the last fencing. */
+    private final Set<String> back;
 
-    private Retelling() {}
+    private Retelling(List<HistoryEvent> events) {
+        back = events.reversed().stream().takeWhile(one -> !(one.event() instanceof ClusterEvent.FenceTried))
+                .flatMap(one -> one.members().stream()).collect(Collectors.toSet());
+    }
 
     static List<HistoryEvent> of(List<HistoryEvent> events) {
-        var retelling = new Retelling();
+        var retelling = new Retelling(events);
         events.forEach(retelling::add);
         return retelling.told;
     }
@@ -33,6 +40,8 @@ final class Retelling {
     private void add(HistoryEvent one) {
         if (one.event() instanceof ServiceChanged change) {
             told.add(new HistoryEvent(one.atMillis(), one.nodes(), withoutKnownReason(change)));
+        } else if (one.event() instanceof ClusterEvent.FenceTried run && back.contains(run.node())) {
+            told.add(new HistoryEvent(one.atMillis(), one.nodes(), run.inRetrospect()));
         } else if (!joinsEarlierSign(one)) {
             signOf(one).ifPresent(sign -> signs.put(sign, told.size()));
             told.add(one);

@@ -70,12 +70,8 @@ record LossReport(String node, Optional<NodeLoss> loss, Optional<NodeLoss> earli
         section("What to do", advice(loss), Integer.MAX_VALUE, display, lines);
     }
 
-    /** What a fencing that succeeded has said is advice on a node that stays off. */
     private static String words(HistoryEvent one, NodeLoss loss) {
-        return EventText.of(loss.back() && one.event() instanceof FenceTried tried && tried.success()
-                ? new FenceTried(tried.node(), tried.level(), tried.method(), tried.devices(), tried.kind(),
-                        tried.before(), true, tried.tookMillis(), tried.ordered(), "", tried.stopped())
-                : one.event());
+        return EventText.of(loss.back() && one.event() instanceof FenceTried run ? run.inRetrospect() : one.event());
     }
 
     private static void section(String title, List<String> rows, int most, Display display, List<String> lines) {

@@ -17,16 +17,24 @@ import org.quorate.tools.admin.remote.NodeShell;
 final class CommandOutput {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int MOST_BYTES = 1 << 18;
-    /** Waits for more output, and then prints the node's answer to the turn, and that output in Base64. */
+    /** A watcher that is further behind, or whose log has been cut, goes on with the latest output. */
+    private static final int MOST_BEHIND = 4 * MOST_BYTES;
+    /**
+     * Waits for more output. Then it prints the node's answer to the turn, the place of that output in the log, and the
+     * output in Base64.
+     */
     private static final String FETCH = """
             answer() { sh %1$s/walk answer %2$s 2> /dev/null; }
             fresh() {
-                read -r walk start < %3$s/patch.offset && [ "$walk" = %4$d ] &&
-                    [ "$(stat -c %%s %5$s)" -gt $((start + %6$d)) ]
+                read -r walk start < %3$s/patch.offset && [ "$walk" = %4$d ] && size=$(stat -c %%s %5$s) &&
+                    at=$((%6$d < 0 ? start : %6$d)) && [ "$size" -ne "$at" ]
             } 2> /dev/null
             for _ in $(seq %7$d); do sleep 0.5; ! fresh || break; done
             echo "$(answer)"
-            ! fresh || tail -c +$((start + %6$d + 1)) %5$s | head -c %8$d | base64
+            fresh || exit 0
+            at=$((size > at && size - at <= %9$d ? at : size > 4096 ? size - 4096 : 0))
+            echo "$at"
+            tail -c +$((at + 1)) %5$s | head -c %8$d | base64
             """;
 
     private final String node;
@@ -34,8 +42,8 @@ final class CommandOutput {
     private final int index;
     private final Consumer<String> say;
     private final Thread thread;
-    /** The bytes that were fetched, the last line as far as it has come, and whether the thread is done with both. */
-    private long fetched;
+    /** The place in the log, or -1; the last line as far as it has come; and whether the thread is done with both. */
+    private long fetched = -1;
     private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
     private boolean ended;
     private boolean complained;
@@ -78,7 +86,8 @@ final class CommandOutput {
 
     private NodeShell.Result fetch(int halfSeconds) {
         return new NodeShell(node).run(FETCH.formatted(NodeOrders.folderOf(walk), NodeTurns.turn(walk, index, "run"),
-                PrivateLock.FOLDER, walk, NodeCommands.LOG, fetched(), halfSeconds, MOST_BYTES), "", LIMIT);
+                PrivateLock.FOLDER, walk, NodeCommands.LOG, fetched(), halfSeconds, MOST_BYTES, MOST_BEHIND), "",
+                LIMIT);
     }
 
     private synchronized long fetched() {
@@ -87,7 +96,7 @@ final class CommandOutput {
 
     /** Returns how many bytes have come. A line without its end is shown after a silence, as it may be a question. */
     private int show(NodeShell.Result result) {
-        var parts = (result.out() + "\n").split("\n", 2);
+        var parts = (result.out() + "\n\n").split("\n", 3);
         if (!result.success()) {
             if (!complained) {
                 say.accept("  The output is in " + NodeCommands.LOG + " on " + node + ": " + result.reason());
@@ -98,8 +107,16 @@ final class CommandOutput {
         }
         loggedIn = true;
         answer = parts[0];
-        byte[] bytes = decoded(parts[1]);
-        fetched += bytes.length;
+        boolean hasOutput = parts[1].matches("[0-9]{1,18}");
+        byte[] bytes = hasOutput ? decoded(parts[2]) : new byte[0];
+        if (hasOutput) {
+            long at = Long.parseLong(parts[1]);
+            if (fetched >= 0 && at != fetched) {
+                showPartial();
+                say.accept("  Some output is left out here.");
+            }
+            fetched = at + bytes.length;
+        }
         for (byte one : bytes) {
             if (one == '\n' || one == '\r') {
                 showPartial();
@@ -136,7 +153,7 @@ final class CommandOutput {
             thread.interrupt();
         }
         int bytes = MOST_BYTES;
-        while (bytes == MOST_BYTES) {
+        for (int shown = 0; bytes == MOST_BYTES && shown < MOST_BEHIND; shown += bytes) {
             bytes = show(fetch(0));
         }
         showPartial();

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.config.NodeConfig;
+import org.quorate.protocol.rgmanager.WalkNote;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.lastrelease.SoftDrains;
 import org.quorate.tools.admin.node.NodeChanges;
 import org.quorate.tools.admin.remote.NodeSteps;
 import org.quorate.walk.Outage;
+import org.quorate.walk.WalkStore;
 
 /** The steps that drain and resume a node, by the code of the single commands. */
 record Drains(StepContext context) {
@@ -22,8 +24,10 @@ record Drains(StepContext context) {
         context.patience().require(() -> context.hasBegun() ? wellness.obstacleWithout(node()) : wellness.obstacle());
         context.awaitEarlierAttempt();
         if (!isDrained()) {
-            var change = changes().drainAs(node(), SoftDrains.kindBeside(wellness.problems()));
+            var kind = SoftDrains.kindBeside(wellness.problems());
+            var change = changes().drainAs(node(), kind);
             context.begin();
+            values().write("", WalkNote.SOFT, kind == NodeConfig.Drain.SOFT ? id() : "");
             context.gate().pass(change);
         } else if (!context.hasBegun()) {
             throw new IOException("somebody else has drained " + node());
@@ -46,7 +50,8 @@ record Drains(StepContext context) {
     /** Waits for no state of the other nodes, since the drain may be what stands in their way. */
     Walk.Taken resume() throws IOException, InterruptedException {
         var journal = context.journal();
-        if (isDrained() && new OpenWalk(context.paths()).isAdopted(node())) {
+        if (isDrained() && new OpenWalk(context.paths()).isAdopted(node())
+                || present() == NodeConfig.Drain.HARD && values().read("", WalkNote.SOFT).equals(id())) {
             return Walk.Taken.skipped("somebody else has drained " + node() + " too, so it stays drained");
         } else if (journal.mode().patches() && !journal.cleansUp() && !context.hasBegun()) {
             context.patience().require(() -> context.wellness().faultOf(node()));
@@ -99,6 +104,19 @@ record Drains(StepContext context) {
     }
 
     private boolean isDrained() throws IOException {
-        return ActiveConfig.read(context.paths()).config().node(node()).filter(NodeConfig::maintenance).isPresent();
+        return present() != NodeConfig.Drain.NONE;
+    }
+
+    private NodeConfig.Drain present() throws IOException {
+        return ActiveConfig.read(context.paths()).config().node(node()).map(NodeConfig::drain)
+                .orElse(NodeConfig.Drain.NONE);
+    }
+
+    private WalkStore.Values values() {
+        return WalkStore.Values.of(context.paths());
+    }
+
+    private String id() {
+        return Long.toString(context.journal().beganMs());
     }
 }

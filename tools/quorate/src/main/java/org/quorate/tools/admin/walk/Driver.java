@@ -217,20 +217,22 @@ public final class Driver implements Callable<Integer> {
                 Thread.sleep(LOOK);
             }
         }
+        // This node's disk may be slow, so the removal comes first.
+        if (ledger.stores()) {
+            remove();
+        }
         try {
             new PastWalks(paths).keep(journal);
         } catch (IOException full) {
             DriverLog.line("cannot keep the report: " + full.getMessage());
         }
-        if (ledger.stores()) {
-            remove();
-        } else {
+        if (!ledger.stores()) {
             store.hide(journal);
         }
     }
 
     private void remove() throws IOException {
-        for (String name : List.of(ABORT, SEEN, NodeTurns.RELAYED, WalkNote.ADOPTED)) {
+        for (String name : List.of(ABORT, SEEN, NodeTurns.RELAYED, WalkNote.ADOPTED, WalkNote.SOFT)) {
             values.write("", name, "");
         }
         values.write(AttributeClient.PASSING, ABORT, "");

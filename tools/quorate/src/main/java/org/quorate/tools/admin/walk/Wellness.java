@@ -54,7 +54,8 @@ record Wellness(Paths paths, Journal journal) {
     }
 
     Optional<String> faultIn(List<HealthProblem> problems, String node) {
-        return problems.stream().filter(one -> OF_FITNESS.stream().anyMatch(one::is) && one.isAbout(node) && counts(one))
+        return problems.stream().filter(one -> OF_FITNESS.stream().anyMatch(one::is) && one.isAbout(node))
+                .filter(this::counts)
                 .filter(one -> !(one.is(ProblemKind.START_FAILED) && one.sinceMs() < journal.beganMs())).findFirst()
                 .map(one -> node + " is not fit for services: " + words(one));
     }
