@@ -37,8 +37,8 @@ record CrashRecords(Paths paths) {
             "((?:\\bBUG: |kernel BUG at |general protection fault|Unable to handle kernel |Oops: ).{0,200})");
     /** So much text before the last of those lines may belong to the same oops. */
     private static final int OOPS_CHARACTERS = 1000;
-    /** The names that Debian's and Red Hat's kdump give to a dump and to its messages, finished or not. */
-    private static final Pattern DUMP = Pattern.compile("(dump|dmesg)\\.[0-9]+|dump-incomplete|vmcore.*");
+    /** The names that Debian's and Red Hat's kdump give to a dump and its messages, also unfinished or compressed. */
+    private static final Pattern DUMP = Pattern.compile("((dump|dmesg)\\.[0-9]+|dump-incomplete)(\\.\\w+)?|vmcore.*");
     private static final int WDIOF_CARDRESET = 0x20;
 
     /**
@@ -71,7 +71,9 @@ record CrashRecords(Paths paths) {
         var reason = PANIC.matcher(text);
         boolean named = reason.find();
         if (named || PANIC_PART.matcher(text).find() || isOfDump(file)) {
-            return Optional.of(new Recorded("", written < bootedMillis ? Math.max(written, endMillis) : endMillis,
+            // kdump writes only when its own kernel has booted, which can be minutes after the crash.
+            boolean datedByCrash = written < bootedMillis && !isOfDump(file);
+            return Optional.of(new Recorded("", datedByCrash ? Math.max(written, endMillis) : endMillis,
                     Noticed.of(Trace.PANIC, named ? reason.group(1).strip() : lastOops(text))));
         }
         // A kernel may outlive an oops by days, so a copy that has lost its date says nothing.

@@ -33,9 +33,11 @@ class MachineTest {
         pstore       | sys/fs/pstore/dmesg-erst-1           | 1    | Kernel panic - not syncing: OOM | 1 PANIC OOM
         a later part | sys/fs/pstore/dmesg-efi-2            | 1    | Panic#1 Part2                   | 1 PANIC
         moved        | var/lib/systemd/pstore/1/2/dmesg.txt | 101  | Kernel panic - not syncing: OOM | 0 PANIC OOM
-        kdump        | var/crash/2030/vmcore-dmesg.txt      | 30   | Kernel panic - not syncing: OOM | 30 PANIC OOM
-        kdump's oops | var/crash/2030/vmcore-dmesg.txt      | 30   | [ 71.2] BUG: NUL                | 30 PANIC BUG: NUL
-        only a dump  | var/crash/203001/dump.203001         | 30   | KDUMP                           | 30 PANIC
+        kdump        | var/crash/2030/vmcore-dmesg.txt      | 30   | Kernel panic - not syncing: OOM | 0 PANIC OOM
+        kdump's oops | var/crash/2030/vmcore-dmesg.txt      | 30   | [ 71.2] BUG: NULL               | 0 PANIC BUG: NULL
+        only a dump  | var/crash/203001/dump.203001         | 30   | KDUMP                           | 0 PANIC
+        Debian's     | var/crash/203001/dmesg.203001        | 43   | [ 79.3] BUG: NULL               | 0 PANIC BUG: NULL
+        compressed   | var/crash/203001/dump.203001.xz      | 57   | 7zXZ                            | 0 PANIC
         an old dump  | var/crash/203001/dump.203001         | -900 | KDUMP                           | none
         a program's  | var/crash/_usr_bin_vim.0.crash       | 1    | Oops: 0002                      | none
         an old panic | var/lib/systemd/pstore/dmesg-efi-1   | -900 | Kernel panic - not syncing: OOM | none
