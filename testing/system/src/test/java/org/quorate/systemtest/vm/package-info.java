@@ -1,2 +1,2 @@
-/** The packages on virtual machines with a real kernel, which namespaces cannot stand in for. */
+/** Quorate on virtual machines with a real kernel, which namespaces cannot stand in for. */
 package org.quorate.systemtest.vm;
