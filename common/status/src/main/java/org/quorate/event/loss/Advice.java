@@ -8,8 +8,8 @@ public enum Advice {
             + " cannot be avoided, raise the token timeout."),
     CHECK_NETWORK("Check the cables, switches and firewalls between NODE and the others. A second link outlasts the"
             + " loss of one."),
-    READ_CRASH("On NODE, read the kernel's last messages: journalctl -k -b -1, /var/lib/systemd/pstore and"
-            + " /var/crash."),
+    READ_CRASH("On NODE, read the kernel's last messages in /var/crash or /var/lib/systemd/pstore. Without a dump, try"
+            + " journalctl -k -b -1."),
     READ_LOGS("On NODE, read the daemons' logs in /var/log/cluster. 'quorate report' collects them."),
     CHECK_STORAGE("Check the disks of NODE and its paths to the storage."),
     REPAIR_STOP("Find out why the stop failed, or the next one will cost a node too. 'quorate history' has the agent's"
