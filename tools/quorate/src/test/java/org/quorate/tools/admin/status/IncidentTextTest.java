@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -150,13 +151,25 @@ class IncidentTextTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aRecordThatHangsOrFailsIsLeftOut() {
         var hung = new CompletableFuture<Optional<Incident>>();
+        var health = scene.snapshot().report().health();
         try {
-            assertThat(LatestFault.Query.begin(hung::join).result()).isEmpty();
+            assertThat(LatestFault.Query.begin(hung::join).result(health)).isEmpty();
             assertThat(LatestFault.Query.begin(() -> {
                 throw new IllegalStateException("damaged");
-            }).result()).isEmpty();
+            }).result(health)).isEmpty();
         } finally {
             hung.complete(Optional.empty());
         }
+    }
+
+    @Test
+    void aSlowRecordIsAwaitedWhileSomethingIsAmiss() {
+        n3LosesItsPower(List.of("web"));
+        n3IsFenced(List.of("web"));
+        var known = scene.node("n3", "offline").snapshot();
+        var slow = new CompletableFuture<Optional<LatestFault>>()
+                .completeOnTimeout(known.fault(), 400, TimeUnit.MILLISECONDS);
+
+        assertThat(new LatestFault.Query(slow).result(known.report().health())).isPresent();
     }
 }
