@@ -28,7 +28,7 @@ class PairPatchTest extends OnDrilledCluster {
 
         cluster.await("the service runs", () -> cluster.owner().equals(Optional.of(node(1))));
         assertThat(sh(node(1), "cat /etc/cluster/cluster.conf")).contains("maintenance=\"soft\"");
-        assertThat(quorate(1, 0, "drill --abort")).contains("It was aborted");
+        assertThat(quorate(1, 0, "drill --abort")).contains("It was aborted", "runs on node1");
         assertThat(sh(node(1), "quorate status")).doesNotContain("drained", "node patch");
         node(2).powerOn();
         cluster.awaitHealth();

@@ -151,6 +151,7 @@ public final class Driver implements Callable<Integer> {
         String self = active.quorateStatus().node();
         var scrub = Redaction.of(paths, active.draft().bytes());
         var ledger = new Ledger(journal, store, System::currentTimeMillis);
+        var watch = new OutageWatch(journal);
         var log = new DriverLog(paths, journal, scrub);
         values.write(self, WalkNote.DRIVER, log.waiting());
         System.setErr(log.waits());
@@ -167,7 +168,6 @@ public final class Driver implements Callable<Integer> {
         };
         var chores = List.of(repeat("abort", LOOK, abort), repeat("flush", FLUSH, flush),
                 repeat("waits", BEAT, () -> values.write(self, WalkNote.DRIVER, log.waiting())));
-        var watch = new OutageWatch(journal);
         try {
             awaitStore(ledger, active);
             if (journal.overMs() == 0) {

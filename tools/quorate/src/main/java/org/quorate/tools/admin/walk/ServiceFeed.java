@@ -37,6 +37,11 @@ final class ServiceFeed implements FrameClient.Listener<RgEvent> {
 
     /** Feeds the watch until the result is closed. */
     static Closeable start(ActiveConfig active, Journal journal, OutageWatch watch) throws IOException {
+        var before = active.status();
+        var wanted = before.services().stream().filter(one -> !one.isRecordedAs(ServiceState.DISABLED))
+                .map(ClusterStatus.Service::name).toList();
+        before.nodes().stream().filter(node -> !node.member())
+                .forEach(node -> watch.lacksRecordOf(node.name(), wanted));
         var feed = new ServiceFeed(active, watch);
         var client = FrameClient.local(active.paths().socket("rgmanager"), RgProtocol.LOCAL,
                 Hello.of(ActiveConfig.PROGRAM), feed);

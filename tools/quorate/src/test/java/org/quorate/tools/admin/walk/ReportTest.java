@@ -95,6 +95,26 @@ class ReportTest {
     }
 
     @Test
+    void aStartWhoseCauseOnlyAnAbsentNodeKnowsEndsAnOutage() {
+        journal.begin(0, "", 1000);
+        var move = new Outage(WEB, "a", "b", 1000, 1500);
+        var recorded = new Outage("service:mail", "b", "a", 50_000, 60_400);
+        journal.amend(move);
+        journal.end(0, Outcome.PASSED, "", 3000);
+        var next = new OutageWatch(journal);
+        journal.amend(recorded);
+
+        next.lacksRecordOf("b", List.of(WEB, "service:mail", "service:steady"));
+        next.changed("service:steady", "a", 0);
+        next.changed("service:mail", "a", 60_000);
+        next.changed(WEB, "", 60_000);
+        next.changed(WEB, "a", 61_000);
+        next.changed(WEB, "a", 70_000);
+
+        assertThat(journal.outages(99_000)).containsExactly(move, new Outage(WEB, "b", "a", 3000, 61_000), recorded);
+    }
+
+    @Test
     void textStaysTextInThePage() throws Exception {
         var cluster = new ModelCluster();
         cluster.failing = "try services on a";
