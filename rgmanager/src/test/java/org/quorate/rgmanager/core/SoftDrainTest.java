@@ -73,6 +73,32 @@ class SoftDrainTest extends OrderCases {
     }
 
     @Test
+    void theResumeDoesNotInterruptAServiceThatHasStayed() {
+        startOnPair(APP);
+        drain();
+        cutPowerOfSecond();
+        world.calls.clear();
+
+        cluster.update(services);
+        cluster.pass(30);
+
+        assertThat(cluster.nodeOf("web")).isEqualTo(1);
+        assertThat(changes()).as(cluster::story).doesNotContain("stop app");
+    }
+
+    @Test
+    void aHardDrainThatFollowsItStopsThatService() {
+        startOnPair(APP);
+        drain();
+        cutPowerOfSecond();
+
+        cluster.update(services, 1);
+        cluster.pass(30);
+
+        assertThat(cluster.nodeOf("web")).as(cluster::story).isZero();
+    }
+
+    @Test
     void aNodeOnWhichTheStartFailsIsNoPlace() {
         startOnPair(APP);
         world.exitCodes.put("start script:app on 2", 1);

@@ -30,6 +30,8 @@ public final class ManagerMembers {
     private final SortedSet<Integer> lost = new TreeSet<>();
     /** Members that get no services; the same for all members that agree. */
     private final SortedSet<Integer> maintained = new TreeSet<>();
+    /** The nodes that cluster.conf drains softly, or did so last and are still in {@link #maintained}. */
+    private final SortedSet<Integer> soft = new TreeSet<>();
     /** Whether this node is in {@link #maintained}, or about to be, because it is to be fenced. */
     private boolean evacuating;
     /** Victims of the epoch before. cmand reports a fencing after the first epoch that lacks its victim. */
@@ -92,6 +94,17 @@ public final class ManagerMembers {
     /** Whether a member gets no services. */
     public boolean isMaintained(int node) {
         return maintained.contains(node);
+    }
+
+    /** cluster.conf drains these nodes now, and those of them softly. */
+    public void drains(Collection<Integer> all, Collection<Integer> softly) {
+        soft.removeIf(node -> all.contains(node) || !maintained.contains(node));
+        soft.addAll(softly);
+    }
+
+    /** Whether the drain of a member was soft when cluster.conf last had it. */
+    public boolean wasSoftlyDrained(int node) {
+        return soft.contains(node);
     }
 
     public void evacuating(boolean is) {

@@ -225,14 +225,26 @@ public interface ClusterState {
 
     /**
      * Whether a member's {@linkplain #isMaintained drain} gives way to a service that has no other place. Beside
-     * release 0.6.0, which lacks the word for that in cluster.conf, only the open walk tells.
+     * release 0.6.0, which lacks the word for that in cluster.conf, only the open walk tells. A member's word about its
+     * drain may come before cluster.conf has that here, and is taken back only after cluster.conf has lost it.
      */
     default boolean isSoftlyDrained(int node) {
-        return !isEvacuating(node) && (configuration().isSoftlyDrained(node)
-                || attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
-                        .filter(walk -> !walk.has(attribute(0, WalkNote.SOFT).orElse("")))
-                        .filter(walk -> walk.ownsDrainOf(nameOf(node), attribute(0, WalkNote.ADOPTED).orElse("")))
-                        .isPresent());
+        return !isEvacuating(node) && switch (configuration().drainOf(node)) {
+            case SOFT -> true;
+            case NONE -> wasSoftlyDrained(node) || walkThatDrains(node).isPresent();
+            case HARD -> walkThatDrains(node).filter(walk -> !walk.has(attribute(0, WalkNote.SOFT).orElse("")))
+                    .isPresent();
+        };
+    }
+
+    private Optional<WalkNote> walkThatDrains(int node) {
+        return attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
+                .filter(walk -> walk.ownsDrainOf(nameOf(node), attribute(0, WalkNote.ADOPTED).orElse("")));
+    }
+
+    /** Whether the drain of a member that is still {@linkplain #isMaintained in maintenance} was a soft one. */
+    default boolean wasSoftlyDrained(int node) {
+        return false;
     }
 
     /** Whether a member {@linkplain #isMaintained gets no services} because it is to be fenced; only it knows that. */

@@ -359,8 +359,14 @@ public final class ServiceConfiguration {
         return cluster.nodes().stream().filter(NodeConfig::maintenance).map(NodeConfig::id).toList();
     }
 
-    boolean isSoftlyDrained(int node) {
-        return cluster.node(node).filter(one -> one.drain() == NodeConfig.Drain.SOFT).isPresent();
+    /** Those of the {@link #maintained} nodes that admit a service without another place. */
+    public List<Integer> softlyDrained() {
+        return cluster.nodes().stream().filter(one -> one.drain() == NodeConfig.Drain.SOFT).map(NodeConfig::id)
+                .toList();
+    }
+
+    NodeConfig.Drain drainOf(int node) {
+        return cluster.node(node).map(NodeConfig::drain).orElse(NodeConfig.Drain.NONE);
     }
 
     /** How long after one status check the next one is looked for. */

@@ -51,7 +51,9 @@ public final class Maintenance {
             return;
         }
         context.members().evacuating(evacuating.getAsBoolean());
-        boolean wanted = context.configuration().maintained().contains(context.self()) || evacuating.getAsBoolean();
+        var drained = context.configuration().maintained();
+        context.members().drains(drained, context.configuration().softlyDrained());
+        boolean wanted = drained.contains(context.self()) || evacuating.getAsBoolean();
         if (wanted != told) {
             told = wanted;
             context.tell(new GroupMessage.Maintained(wanted));

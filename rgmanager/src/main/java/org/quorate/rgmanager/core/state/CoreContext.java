@@ -422,6 +422,11 @@ public final class CoreContext implements MasterView {
     }
 
     @Override
+    public boolean wasSoftlyDrained(int node) {
+        return members.wasSoftlyDrained(node);
+    }
+
+    @Override
     public boolean isEvacuating(int node) {
         return node == self() && members.isEvacuating();
     }

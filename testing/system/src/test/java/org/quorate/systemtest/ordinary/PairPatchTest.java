@@ -28,7 +28,8 @@ class PairPatchTest extends OnDrilledCluster {
 
         cluster.await("the service runs", () -> cluster.owner().equals(Optional.of(node(1))));
         assertThat(sh(node(1), "cat /etc/cluster/cluster.conf")).contains("maintenance=\"soft\"");
-        assertThat(quorate(1, 0, "drill --abort")).contains("It was aborted", "runs on node1");
+        assertThat(quorate(1, 0, "drill --abort")).contains("It was aborted")
+                .as("the drain and the power cut have interrupted it").containsPattern(" s +2 .* runs on node1");
         assertThat(sh(node(1), "quorate status")).doesNotContain("drained", "node patch");
         node(2).powerOn();
         cluster.awaitHealth();
