@@ -393,7 +393,7 @@ public final class Services {
                 context.history().add(service, last);
                 context.history().reached(service, number);
             }
-            case GroupMessage.Maintained(boolean on) -> maintenance.told(from, on);
+            case GroupMessage.Maintained(boolean on, boolean soft) -> maintenance.told(from, on, soft);
             case GroupMessage.SetAttribute write -> {
                 replication.attributes().delivered(from, write);
                 orders.delivered(write.attribute());

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,21 @@ class SoftDrainTest extends OrderCases {
         cluster.pass(30);
 
         assertThat(cluster.nodeOf("web")).isEqualTo(1);
+        assertThat(changes()).as(cluster::story).doesNotContain("stop app");
+    }
+
+    @Test
+    void aDrainThatIsTakenBackBeforeItsAnnouncementArrivesInterruptsNothing() {
+        startOnPair(APP);
+        cutPowerOfSecond();
+        world.calls.clear();
+        world.heldUntil.put(1, world.now().plus(Duration.ofSeconds(4)));
+
+        cluster.drainSoftly(services, 1);
+        cluster.pass(1);
+        cluster.update(services);
+        cluster.pass(30);
+
         assertThat(changes()).as(cluster::story).doesNotContain("stop app");
     }
 

@@ -28,6 +28,11 @@ public enum Cause {
         return EventKinds.nameOf(this);
     }
 
+    /** Whether the node's programs can go on after the others have last heard it. */
+    public boolean leavesServicesRunning() {
+        return this == CUT_OFF || this == DAEMON_FAILED || this == STORAGE_LOST || this == ORDERED;
+    }
+
     /** The words after the node's name in a sentence, such as {@code lost its power}. */
     public String phrase() {
         return phrase;

@@ -171,8 +171,8 @@ public sealed interface GroupMessage {
     /** The master of all events has decided about something that happened. */
     record Handled(Occurrence what) implements GroupMessage {}
 
-    /** The sender's node is in maintenance from now on, or no more. */
-    record Maintained(boolean on) implements GroupMessage {}
+    /** The sender's node is in maintenance from now on, or no more; {@code soft} as its cluster.conf has said. */
+    record Maintained(boolean on, boolean soft) implements GroupMessage {}
 
     /** A node attribute is to be written; {@code id} tells the sender's writes apart. */
     record SetAttribute(long id, NodeAttribute attribute) implements GroupMessage {}

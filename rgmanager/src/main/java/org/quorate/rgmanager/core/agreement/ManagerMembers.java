@@ -83,7 +83,10 @@ public final class ManagerMembers {
     }
 
     /** A member is in maintenance from now on, or no more. */
-    public void maintain(int node, boolean on) {
+    public void maintain(int node, boolean on, boolean softly) {
+        if (softly) {
+            soft.add(node);
+        }
         if (on) {
             maintained.add(node);
         } else {

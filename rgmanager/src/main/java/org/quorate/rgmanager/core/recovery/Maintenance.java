@@ -31,11 +31,11 @@ public final class Maintenance {
     }
 
     /** A member, perhaps this one, says of itself whether it is in maintenance. */
-    public void told(int node, boolean on) {
+    public void told(int node, boolean on, boolean soft) {
         if (!context.agreed() || context.isMaintained(node) == on) {
             return;
         }
-        context.members().maintain(node, on);
+        context.members().maintain(node, on, soft);
         context.changes().touchAll();
         context.say(Weight.EVENT, context.nameOf(node) + (on ? " is in maintenance: its services go to other members"
                 : " is not in maintenance any more"));
@@ -52,11 +52,12 @@ public final class Maintenance {
         }
         context.members().evacuating(evacuating.getAsBoolean());
         var drained = context.configuration().maintained();
-        context.members().drains(drained, context.configuration().softlyDrained());
+        var softly = context.configuration().softlyDrained();
+        context.members().drains(drained, softly);
         boolean wanted = drained.contains(context.self()) || evacuating.getAsBoolean();
         if (wanted != told) {
             told = wanted;
-            context.tell(new GroupMessage.Maintained(wanted));
+            context.tell(new GroupMessage.Maintained(wanted, softly.contains(context.self())));
         }
     }
 }

@@ -7,6 +7,8 @@ import org.quorate.demo.site.Links;
 /** The faults that cost a node, each with the cause that {@code quorate node why} must name. */
 enum Loss {
     POWER_CUT("power-lost", (victim, _) -> victim.powerOff()),
+    /** The test cuts the power of the other nodes at the same moment. */
+    BLACKOUT("all-down", (victim, _) -> victim.powerOff()),
     /** All programs stand still, and the kernel runs. */
     FREEZE("paused", (victim, _) -> victim.run("sh", "-c", Loss.STOP_ALL).text()),
     /** The kernel is silent too. */

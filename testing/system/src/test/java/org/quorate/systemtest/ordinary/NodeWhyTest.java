@@ -18,12 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.Needs;
+import org.quorate.systemtest.kit.Together;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
  * Seeded faults on real nodes. {@code quorate node why} is asked while the node is away and when it is back, and is
- * judged by what was injected. The properties {@code quorate.first} and {@code quorate.seeds} choose the seeds;
+ * judged by what was injected. Each fault follows the return from the one before, and must leave the cause of that one
+ * as it was. The properties {@code quorate.first} and {@code quorate.seeds} choose the seeds;
  * {@code quorate.losses} names constants of {@link Loss} instead. The answers are in {@code target/why}.
  */
 @Tag("installed")
@@ -36,6 +38,8 @@ class NodeWhyTest {
             .filter(name -> !name.isEmpty()).map(Loss::valueOf).toList();
     private static final Path ANSWERS = Path.of("target", "why");
     private static final String UNKNOWN = "unknown";
+    /** After a blackout, only the last sign of life on a node's own disk dates its end. */
+    private static final long HEARTBEAT_MILLIS = 30_000;
     /** The script of a service whose check and stop fail while a file exists. */
     private static final String FRAGILE = """
             #!/bin/sh
@@ -93,7 +97,8 @@ class NodeWhyTest {
                 cluster.nodes().forEach(Blade::powerOn);
                 for (var one : cases) {
                     awaitReadiness();
-                    results.add(inject(one));
+                    results.add(one.loss() == Loss.BLACKOUT ? blackOut(one) : inject(one));
+                    assertEarlierCauseStays(results);
                     Files.writeString(ANSWERS.resolve("results"), layout + " " + results.getLast() + "\n",
                             StandardOpenOption.CREATE, StandardOpenOption.APPEND);
                 }
@@ -129,6 +134,27 @@ class NodeWhyTest {
         cluster.awaitHealth();
     }
 
+    /** No member is left to be asked while the victim is away. */
+    private Result blackOut(Case one) throws IOException {
+        Blade victim = cluster.nodes().get(one.victim());
+        long began = System.currentTimeMillis() - HEARTBEAT_MILLIS;
+        Together.forEach(cluster.nodes(), node -> one.loss().inject(node, node));
+        cluster.nodes().forEach(Blade::powerOn);
+        awaitReadiness();
+        var back = ask(cluster.others(victim).getFirst(), "node" + victim.number(), one + " back", began);
+        return new Result(one, UNKNOWN, back.path("cause").asString());
+    }
+
+    private void assertEarlierCauseStays(List<Result> results) throws IOException {
+        var latest = results.getLast().injected();
+        var earlier = results.get(Math.max(0, results.size() - 2));
+        if (latest.loss() != Loss.BLACKOUT && earlier.injected().victim() != latest.victim()) {
+            Blade node = cluster.nodes().get(earlier.injected().victim());
+            assertThat(ask(node, "node" + node.number(), earlier.injected() + " later", 0).path("cause").asString())
+                    .as("%s after %s", earlier, latest).isIn(earlier.back(), earlier.injected().loss().cause());
+        }
+    }
+
     private Result inject(Case one) throws IOException {
         Blade victim = cluster.nodes().get(one.victim());
         Blade other = cluster.others(victim).getFirst();
@@ -152,6 +178,11 @@ class NodeWhyTest {
         cluster.await(one + " is back", () -> NodeFiles.exists(victim, "run/cluster/rgmanager.active"));
         var back = ask(other, name, one + " back", began);
         assertThat(back.path("back").asBoolean()).as(back.toString()).isTrue();
+        if (one.loss() == Loss.POWER_CUT) {
+            assertThat(other.run("quorate", "node", "why", name).text()).doesNotContain("upper bounds");
+        } else if (one.loss() == Loss.CMAND_KILLED && !back.path("outages").isEmpty()) {
+            assertThat(other.run("quorate", "node", "why", name).text()).contains("upper bounds");
+        }
         if (one.loss() == Loss.STOP_FAILS) {
             other.run("sh", "-c", "clusvcadm -d fragile$(wc -l < /srv/shared/fragile)").text();
         }

@@ -67,6 +67,10 @@ record LossReport(String node, Optional<NodeLoss> loss, Optional<NodeLoss> earli
                 + " ".repeat(width - witness(one).length() + 2) + words(one, loss)).toList(), MOST_EVIDENCE,
                 display, lines);
         section("Outages", loss.outages().stream().map(LossReport::outage).toList(), MOST_OUTAGES, display, lines);
+        if (loss.cause().leavesServicesRunning() && loss.outages().stream().anyMatch(Outage::isOver)) {
+            lines.addAll(display.wrapped(2, 2, "These times are upper bounds: " + loss.node()
+                    + " may have served its clients after it was last heard."));
+        }
         section("What to do", advice(loss), Integer.MAX_VALUE, display, lines);
     }
 
