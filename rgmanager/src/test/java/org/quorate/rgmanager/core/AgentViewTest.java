@@ -22,14 +22,7 @@ class AgentViewTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void agentsSeeNoPrimaryWhileItIsBeingPromoted(boolean central) {
-        cluster = new ServiceWorld(central, """
-                <service name="db" instances="all"><db name="pg" port="1"/>
-                  <primary><ip address="10.0.0.1"/></primary></service>""");
-        var world = cluster.world;
-        world.databases.scores.putAll(Map.of(1, "30", 2, "20"));
-        cluster.pass(30);
-        cluster.act(RELOCATE, "db", 1);
-        assertThat(primariesSeenOn(3)).containsExactly(1);
+        var world = startWithPrimaryOnNode1(central);
 
         world.durations.put("promote db:pg on 2", Duration.ofSeconds(15));
         world.ask(world.node(2), new RgRequest.Act(RELOCATE, ServiceName.parse("db"), 2, false));
@@ -40,6 +33,33 @@ class AgentViewTest {
         assertThat(primariesSeenOn(3)).isEmpty();
         cluster.pass(20);
         assertThat(primariesSeenOn(3)).containsExactly(2);
+    }
+
+    /** The agent redis looks only once, in the notification of the promotion, and otherwise follows nobody. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void agentsSeeAnAnnouncedPrimaryWhileItsContentStarts(boolean central) {
+        var world = startWithPrimaryOnNode1(central);
+
+        world.durations.put("start ip:10.0.0.1 on 2", Duration.ofSeconds(15));
+        world.ask(world.node(2), new RgRequest.Act(RELOCATE, ServiceName.parse("db"), 2, false));
+        cluster.pass(5);
+
+        assertThat(cluster.instances()).as("it is still starting").noneMatch(row -> row.state().equals("primary"));
+        assertThat(primariesSeenOn(1)).containsExactly(2);
+        assertThat(primariesSeenOn(3)).containsExactly(2);
+    }
+
+    private World startWithPrimaryOnNode1(boolean central) {
+        cluster = new ServiceWorld(central, """
+                <service name="db" instances="all"><db name="pg" port="1"/>
+                  <primary><ip address="10.0.0.1"/></primary></service>""");
+        var world = cluster.world;
+        world.databases.scores.putAll(Map.of(1, "30", 2, "20"));
+        cluster.pass(30);
+        cluster.act(RELOCATE, "db", 1);
+        assertThat(primariesSeenOn(3)).containsExactly(1);
+        return world;
     }
 
     private List<Integer> primariesSeenOn(int node) {

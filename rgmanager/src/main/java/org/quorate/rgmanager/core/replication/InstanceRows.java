@@ -167,10 +167,14 @@ record InstanceRows(Instances instances) {
 
     /**
      * A victim's instance counts until it is fenced, so that no agent elects a new primary before. A new primary counts
-     * once it has started: a check of pgsql that sees one waits for what its promotion writes, and so holds that up.
+     * once its promotion is announced, and no sooner: a check of pgsql that sees one waits for what its promotion
+     * writes, and so holds that up. Nor later: redis looks for the primary only in that notification.
+     *
+     * @param announced the node that the agents were last told is the primary; 0 for none
      */
-    Stream<AgentView.Running> running() {
-        int primary = instances.head().is(STARTING) ? 0 : instances.head().holder();
+    Stream<AgentView.Running> running(int announced) {
+        int holder = instances.head().holder();
+        int primary = instances.head().is(STARTING) && holder != announced ? 0 : holder;
         return instances.nodes(instances::mayRun).stream().flatMap(node -> resources(node).map(use ->
                 new AgentView.Running(instances.service(), use.resource().name(), agentOf(use), node,
                         use.role() == Role.REPLICA && primary == node,

@@ -193,7 +193,12 @@ public final class Replication {
         var nodes = context.configuration().nodes();
         return new AgentView(context.self(), context.quorate(), nodes,
                 nodes.keySet().stream().filter(context.members()::isMember).toList(), context.members().online(),
-                context.attributes().forAgents(), rows().flatMap(InstanceRows::running).toList());
+                context.attributes().forAgents(),
+                rows().flatMap(rows -> rows.running(announcedPrimary(rows.instances().service()))).toList());
+    }
+
+    private int announcedPrimary(ServiceName service) {
+        return Optional.ofNullable(coordinators.get(service)).map(one -> one.announced().primary()).orElse(0);
     }
 
     /** What the plans of one of these services are doing or about to do, if this manager runs them. */
