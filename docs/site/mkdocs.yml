@@ -48,9 +48,13 @@ nav:
       - recipes/nginx.md
       - recipes/haproxy.md
       - recipes/mariadb.md
+      - recipes/mariadb-replicas.md
+      - recipes/redis.md
+      - recipes/scheduled-job.md
       - recipes/podman.md
       - recipes/tomcat.md
       - recipes/cloud.md
+      - recipes/cloud-address.md
       - recipes/two-rooms.md
       - recipes/virtual-machine.md
       - postgresql.md
