@@ -1,10 +1,12 @@
 """Stands in for a VPC. It runs in the network namespace of the site's client, which is the nodes' gateway.
 
 It answers for the instance metadata and for the stand-in of aws, and a route of its table is a route of the client.
-POST /outage makes the API refuse every call, and DELETE /outage ends that.
+POST /outage makes the API refuse every call, and DELETE /outage ends that. GET /tokens/INSTANCE says how many
+tokens an instance has fetched, which is one for each call of the agent.
 """
 import re
 import subprocess
+from collections import Counter
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 TABLE = "rtb-0a1b2c3d"
@@ -16,6 +18,7 @@ class Vpc:
     def __init__(self):
         self.available = True
         self.routes = {}
+        self.tokens = Counter()
         # The instances that may receive packets for an address that is not theirs.
         self.unchecked = set()
 
@@ -49,9 +52,13 @@ class Vpc:
 
 class Requests(BaseHTTPRequestHandler):
     def do_PUT(self):
+        vpc.tokens[INSTANCES[self.client_address[0]]] += 1
         self.answer(200, "token")
 
     def do_GET(self):
+        if self.path.startswith("/tokens/"):
+            self.answer(200, str(vpc.tokens[self.path.removeprefix("/tokens/")]))
+            return
         instance = INSTANCES[self.client_address[0]]
         self.answer(200, instance.replace("i-", "eni-") if self.path.endswith("/interface-id") else instance)
 

@@ -44,8 +44,8 @@ interface CloudAddressCases {
     private void moveWhileTheApiIsDown(int owner) {
         cluster().sh(owner, "quorate service set web web-aws-vpc-move-ip --check 2s");
         cluster().client("curl -fsS -X POST http://192.168.100.2/outage").text();
-        // This change waits until the service has passed a check.
-        cluster().sh(owner, "quorate service set web web-aws-vpc-move-ip --check 3s");
+        int before = agentCalls(owner);
+        cluster().machines().await("two whole checks", () -> agentCalls(owner) >= before + 3);
         assertThat(fetch().text()).as("a running service").isEqualTo("node" + owner);
 
         var move = cluster().node(owner).run(Duration.ofMinutes(3), "quorate", "service", "move", "web");
@@ -57,6 +57,10 @@ interface CloudAddressCases {
         cluster().client("curl -fsS -X DELETE http://192.168.100.2/outage").text();
         cluster().machines().await("an answer", () -> fetch().success());
         assertThat(fetch().text()).isEqualTo("node" + cluster().awaitHolder(ROUTED_ADDRESS));
+    }
+
+    private int agentCalls(int node) {
+        return Integer.parseInt(cluster().client("curl -fsS http://192.168.100.2/tokens/i-node" + node).text());
     }
 
     private Output fetch() {

@@ -31,7 +31,7 @@ interface ScheduledJobCases {
                 "SYSTEM:echo begin $SOCAT_PEERADDR; cat; echo end $SOCAT_PEERADDR");
         try {
             Thread.ofPlatform().daemon().name("runs").start(() -> listener.inputReader().lines().forEach(runs::add));
-            cluster().machines().everywhere("echo 'sleep infinity | socat -u - TCP4:192.168.100.2:9000'"
+            cluster().machines().everywhere("echo 'sleep infinity | socat -u - TCP4:192.168.100.2:9000,retry=30'"
                     + " >> /usr/local/bin/report");
             cluster().machines().await("a run", () -> !runs.isEmpty());
 
