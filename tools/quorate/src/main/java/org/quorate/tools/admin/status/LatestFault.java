@@ -15,8 +15,6 @@ import org.quorate.event.incident.Incident;
 import org.quorate.event.loss.Cause;
 import org.quorate.event.loss.NodeLoss;
 import org.quorate.health.ClusterStatus;
-import org.quorate.health.Health;
-import org.quorate.health.Severity;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.JsonText;
 
@@ -33,10 +31,8 @@ record LatestFault(Incident incident, List<NodeLoss> losses) {
 
     /** A query that runs beside those for the present state, which is shown also if this one hangs or fails. */
     record Query(CompletableFuture<Optional<LatestFault>> answer) {
-        /** How much longer than for the present state the screen waits if all is well. */
-        private static final Duration GRACE = Duration.ofMillis(200);
-        /** A failover makes the machines slow just when its story is needed. */
-        private static final Duration GRACE_IN_TROUBLE = Duration.ofSeconds(2);
+        /** How much longer than for the present state the screen waits: a busy machine must not lose the story. */
+        private static final Duration GRACE = Duration.ofSeconds(2);
 
         static Query begin(Supplier<Optional<Incident>> record) {
             // Virtual threads would delay the end of a command.
@@ -44,10 +40,9 @@ record LatestFault(Incident incident, List<NodeLoss> losses) {
                     task -> Thread.ofPlatform().daemon().name("incident").start(task)));
         }
 
-        Optional<LatestFault> result(Health health) {
-            var limit = health.worst() == Severity.NOTICE ? GRACE : GRACE_IN_TROUBLE;
+        Optional<LatestFault> result() {
             return answer.exceptionally(_ -> Optional.empty())
-                    .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS).join();
+                    .completeOnTimeout(Optional.empty(), GRACE.toMillis(), TimeUnit.MILLISECONDS).join();
         }
     }
 

@@ -30,7 +30,7 @@ record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, O
         var report = HealthReport.ofPresent(paths, DAEMON_LIMIT, System.currentTimeMillis());
         var resources = full ? Optional.of(ResourceRows.read(paths)) : Optional.<ResourceRows>empty();
         return new Snapshot(report, Optional.empty(), all, resources, false)
-                .orWith(report.status().member() ? query.result(report.health()) : Optional.empty());
+                .orWith(report.status().member() ? query.result() : Optional.empty());
     }
 
     /** This snapshot with that incident, unless it has one, or the state shows that there is a later one. */

@@ -151,25 +151,24 @@ class IncidentTextTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aRecordThatHangsOrFailsIsLeftOut() {
         var hung = new CompletableFuture<Optional<Incident>>();
-        var health = scene.snapshot().report().health();
         try {
-            assertThat(LatestFault.Query.begin(hung::join).result(health)).isEmpty();
+            assertThat(LatestFault.Query.begin(hung::join).result()).isEmpty();
             assertThat(LatestFault.Query.begin(() -> {
                 throw new IllegalStateException("damaged");
-            }).result(health)).isEmpty();
+            }).result()).isEmpty();
         } finally {
             hung.complete(Optional.empty());
         }
     }
 
     @Test
-    void aSlowRecordIsAwaitedWhileSomethingIsAmiss() {
+    void aSlowRecordIsAwaited() {
         n3LosesItsPower(List.of("web"));
         n3IsFenced(List.of("web"));
         var known = scene.node("n3", "offline").snapshot();
         var slow = new CompletableFuture<Optional<LatestFault>>()
                 .completeOnTimeout(known.fault(), 400, TimeUnit.MILLISECONDS);
 
-        assertThat(new LatestFault.Query(slow).result(known.report().health())).isPresent();
+        assertThat(new LatestFault.Query(slow).result()).isPresent();
     }
 }
