@@ -37,6 +37,13 @@ public final class Schema {
             __pid_file | text | - | live newer | pid file of a process whose exit brings the check forward, or none
             __no_probe_on | text | - | live newer | nodes on which no stray copy of it is looked for; * for all
             __keep_processes | truth | - | live newer | its stop leaves a shared daemon behind, so nothing is killed
+            __health | text | - | live newer | health check: an http://, https:// or tcp:// address, or a program
+            __health_interval | time | 3 | live newer | time from one health check to the next
+            __health_timeout | time | 3 | live newer | time limit for the answer
+            __health_failures | int 1.. | 3 | live newer | failed health checks in a row that count as a failure
+            __health_patience | time | 120 | live newer | how long it may fail them while it starts or is busy
+            __files | text | - | live newer | files and folders that must be the same on all nodes, with blanks between
+            __stopped | flag | 0 | newer | it stays stopped, with what is nested in it, while its service runs
             """, Live.RESOURCE);
 
     private static final ElementRule ACTION = ElementRule.of("action", Occurs.ANY, "rgmanager",

@@ -33,6 +33,7 @@ final class SystemResources {
                 require | text | - | live newer | checks or node attributes that its node must pass
                 needs | text | - | live newer | what it takes of its node's capacity, such as memory=8G cpu=2
                 importance | int -1000000..1000000 | 0 | live newer | without room, it stops services with less
+                description | text | - | live newer | what it is for, and whom to ask; any local user can read it
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce().over("lvm 1/9", "fs 2/8", "clusterfs 3/7", "netfs 4/6", "nfsexport 5/5",
                         "nfsclient 6/4", "ip 7/2", "smb 8/3", "script 9/1");
@@ -74,6 +75,7 @@ final class SystemResources {
                 require | text | - | live newer | same as for service
                 needs | text | - | live newer | same as for service
                 importance | int -1000000..1000000 | 0 | live newer | same as for service
+                description | text | - | live newer | same as for service
                 hardrecovery | truth | 0 | live | accepted for compatibility with RHCS 3.0.12, ignored
                 """).usedOnce();
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.resource.FileValue;
 import org.quorate.config.schema.AttributeRule;
 import org.quorate.config.schema.ResourceType;
 import org.quorate.config.schema.Schema;
@@ -57,7 +58,9 @@ final class ParameterRules {
         for (Element.Attribute attribute : resource.attributes()) {
             Optional<AttributeRule> rule = types.parameter(type, attribute.name())
                     .or(() -> Schema.ofAnyResource(attribute.name()));
-            if (rule.isEmpty() && type.open()) {
+            var file = FileValue.pathIn(attribute.value());
+            file.ifPresent(path -> new UseRules(problems).checkFromFile(resource, attribute.name(), path, rule));
+            if (rule.isEmpty() ? type.open() : file.isPresent()) {
                 continue;
             }
             if (rule.isEmpty()) {

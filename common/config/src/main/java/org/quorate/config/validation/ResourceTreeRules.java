@@ -51,6 +51,7 @@ final class ResourceTreeRules {
             var services = ServiceSettings.allOf(config.root());
             new InstanceRules(rm, config, services).check();
             new ExclusiveRules(rm.problems(), config.root()).check(services.values());
+            new UseRules(rm.problems()).checkStopped(services.values());
             new RelationRules(rm.problems(), config.root(), services).check();
             new RequirementRules(rm.problems(), config.root()).check(services.values());
         }
@@ -91,6 +92,7 @@ final class ResourceTreeRules {
                         + Problem.quoted(resource.attribute("ref", "")), "define the resource here");
             } else {
                 parameters.check(resource, type.get());
+                new UseRules(problems).checkShared(resource);
             }
             for (Element child : resource.children()) {
                 if (child.name().equals("action")) {
@@ -133,6 +135,7 @@ final class ResourceTreeRules {
             parameters.check(element, type.get());
         }
         services.checkExemption(element);
+        new UseRules(problems).check(element);
         element.children().forEach(child -> use(child, type, service));
     }
 
