@@ -2,6 +2,7 @@ package org.quorate.fencing;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,10 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.cli.ValueFiles;
 import org.quorate.config.Secrets;
 import org.quorate.config.fence.FenceDevice;
+import org.quorate.config.resource.FileValue;
 import org.quorate.config.xml.Setting;
 import org.quorate.metadata.AgentDescription;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A fence agent's standard input: one {@code name=value} a line. First what the node says of the device,
@@ -21,9 +26,12 @@ import org.quorate.metadata.AgentDescription;
  *
  * @param lines        the arguments in their order, in the spelling that the agent knows
  * @param translations what was spelt otherwise, such as {@code blade is called plug now}
- * @param secrets      the arguments that the agent's metadata describes as credentials
+ * @param secrets      the arguments that the agent's metadata describes as credentials, or that come from files
  */
 public record AgentInput(List<Setting> lines, List<String> translations, Set<String> secrets) {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentInput.class);
+    private static final ValueFiles FILES = new ValueFiles();
+
     public AgentInput {
         lines = List.copyOf(lines);
         translations = List.copyOf(translations);
@@ -45,10 +53,12 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
 
         var chosen = new LinkedHashMap<String, Setting>();
         var translations = new ArrayList<String>();
+        var secrets = new HashSet<String>();
         for (var setting : configured) {
             var spelt = OldSpellings.as(setting.name(), agent.arguments());
-            boolean fresh = chosen.putIfAbsent(
-                    OldSpellings.canonical(spelt), new Setting(spelt, clean(setting.value()))) == null;
+            String value = FILES.resolve(setting.value(), why -> LOG.warn("fence device {}: {}", device.name(), why));
+            FileValue.pathIn(setting.value()).ifPresent(_ -> secrets.add(spelt));
+            boolean fresh = chosen.putIfAbsent(OldSpellings.canonical(spelt), new Setting(spelt, clean(value))) == null;
             if (fresh && !spelt.equals(setting.name())) {
                 translations.add(setting.name() + " is called " + spelt + " now");
             }
@@ -57,9 +67,9 @@ public record AgentInput(List<Setting> lines, List<String> translations, Set<Str
             // Told to every agent since ever, and complained about by those of today.
             chosen.remove("agent");
         }
-        var secrets = agent.document().stream().flatMap(document -> document.parameters().stream())
+        agent.document().stream().flatMap(document -> document.parameters().stream())
                 .filter(one -> Secrets.isSecret(one.name(), one.type(), one.summary()))
-                .map(AgentDescription.Parameter::name).collect(Collectors.toSet());
+                .map(AgentDescription.Parameter::name).forEach(secrets::add);
         return new AgentInput(List.copyOf(chosen.values()), translations, secrets);
     }
 

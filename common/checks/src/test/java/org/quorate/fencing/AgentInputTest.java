@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.fence.FenceDevice;
@@ -46,6 +48,16 @@ class AgentInputTest {
         var input = AgentInput.of(device(own, shared), "n2", Optional.ofNullable(action), blade);
 
         assertThat(input.text().strip().replace('\n', ' ').replace(" nodename=n2", "")).as(because).isEqualTo(told);
+    }
+
+    @Test
+    void aValueFromAFileReachesOnlyTheAgent(@TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("login"), "admin\n");
+
+        var input = AgentInput.of(device("port=1", "login=from-file:" + file), "n2", Optional.empty(), blade);
+
+        assertThat(input.text()).contains("login=admin\n");
+        assertThat(input.oneLine() + input.withoutSecrets("admin is refused")).doesNotContain("admin");
     }
 
     @Test

@@ -17,7 +17,12 @@ public final class PasswordFile {
      * @throws IOException with one line that names the file and the cause
      */
     public static String read(Path file, Consumer<String> warnings) throws IOException {
-        List<String> lines = SavedText.lines(file, "a password");
+        return read(file, "a password", warnings);
+    }
+
+    /** The same for another secret; {@code what} names it in a message. */
+    static String read(Path file, String what, Consumer<String> warnings) throws IOException {
+        List<String> lines = SavedText.lines(file, what);
         var filled = IntStream.range(0, lines.size()).filter(at -> !SavedValue.trimmed(lines.get(at)).isEmpty())
                 .boxed().toList();
         if (filled.isEmpty()) {

@@ -9,6 +9,9 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.resource.FileValue;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.config.validation.ClusterDeviceChange;
 import org.quorate.config.validation.KernelRules;
 import org.quorate.protocol.cman.Epoch;
@@ -73,6 +76,10 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
         Stream.concat(ClusterDeviceChange.dangers(now, next).stream(),
                         KernelRules.dangers(now, next, !epoch.groupMembers(KernelLocking.GROUP).isEmpty()).stream())
                 .map(Kind.SHARED_MOUNT::of).forEach(dangers::add);
+        if (epoch.release() < Epoch.THIS_RELEASE && needsThisRelease(next) && !needsThisRelease(now)) {
+            dangers.add(Kind.OUTDATED_NODE.of("a member runs release 0.6.0, which knows neither a stopped resource nor"
+                    + " a parameter from a file; upgrade it first"));
+        }
         var absent = absent(next);
         if (removesNeededDisk()) {
             dangers.add(Kind.QUORUM.of("the members need the quorum disk's votes, and would stop their services"
@@ -87,6 +94,11 @@ public record ClusterChange(Epoch epoch, ClusterConfig now, ClusterConfig next, 
                     + ". After a forced update, the old votes stay until the members have that majority")));
         }
         return List.copyOf(dangers);
+    }
+
+    private static boolean needsThisRelease(ClusterConfig file) {
+        return ServiceSettings.subtree(file.root()).anyMatch(element -> StoppedResource.isOne(element)
+                || element.attributes().stream().anyMatch(one -> FileValue.pathIn(one.value()).isPresent()));
     }
 
     /** The disk's votes end with the update, but the new votes need a majority of the old ones. */

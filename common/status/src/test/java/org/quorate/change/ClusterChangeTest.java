@@ -66,6 +66,17 @@ class ClusterChangeTest {
                 .hasSize(refused ? 1 : 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, __stopped='1', 1", "0, options='from-file:/a', 1", "0, __health='/a', 0", "7, __stopped='1', 0"})
+    void whatTheLastReleaseWouldMisreadWaitsForItsUpgrade(int release, String setting, int dangers) {
+        var all = first(3, 3, 2);
+        var epoch = new Epoch(1, all.members(), true, 2, 3, List.of(), List.of(), List.of(), List.of(), null, release);
+        var next = read(text("111").replace("</cluster>", "<rm><service name='a'><fs name='b' device='/dev/b'"
+                + " mountpoint='/b' " + setting + "/></service></rm></cluster>"));
+
+        assertThat(change(epoch, votes("111"), next).dangers()).hasSize(dangers);
+    }
+
     @Test
     void aNewNodeReplacesOneOfTwoOnlyByForce() {
         var two = votes("11 two_node");

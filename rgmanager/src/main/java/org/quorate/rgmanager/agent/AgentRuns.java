@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.quorate.agents.AgentSecrets;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.part.Identity;
 import org.quorate.rgmanager.core.rule.ActionRule;
@@ -47,6 +49,7 @@ public final class AgentRuns implements AutoCloseable {
     private final Optional<EssentialsGuard> guard;
     private final Freezes freezes;
     private final Optional<ResourceProcesses> processes;
+    private final FileParameters parameters = new FileParameters();
     private final Survivors survivors = new Survivors();
     /** The thread of each service's running call. It is interrupted only while it is in here. Guarded by this. */
     private final Map<ServiceName, Thread> running = new HashMap<>();
@@ -90,7 +93,7 @@ public final class AgentRuns implements AutoCloseable {
     public synchronized void start(ServiceName service, RunAgent run, Consumer<AgentEnded> ended) {
         running.put(service, Thread.ofVirtual().name("agent-" + run.type() + "-" + run.name() + "-" + run.operation())
                 .start(() -> {
-                    var result = resultOf(service, run);
+                    var result = resultWithFiles(service, run);
                     leave(service);
                     ended.accept(result);
                 }));
@@ -116,11 +119,24 @@ public final class AgentRuns implements AutoCloseable {
         Thread.interrupted();
     }
 
+    /** Nothing is started without all its parameters. Any other call goes on with their last values. */
+    private AgentEnded resultWithFiles(ServiceName service, RunAgent written) {
+        var unreadable = new ArrayList<String>();
+        var run = parameters.resolve(written, unreadable::add);
+        if (!unreadable.isEmpty() && run.operation().equals("start")) {
+            LOG.error("{}: {} is not run: {}", service, run.subject(), unreadable.getFirst());
+            return new AgentEnded(service, run.node(), ResourceAgentProcess.NOT_INSTALLED, unreadable.getFirst(),
+                    Cause.EXITED);
+        }
+        return resultOf(service, run);
+    }
+
     private AgentEnded resultOf(ServiceName service, RunAgent run) {
         String what = service.text() + ": " + run.type() + ":" + run.name() + " " + run.operation();
         var identity = new AtomicReference<>(Identity.UNKNOWN);
+        var hiding = AgentSecrets.hiding(run.environment());
         var said = new AgentOutput(run, line -> {
-            LOG.atLevel(run.isProbe() ? Level.DEBUG : Level.INFO).log("{}: {}", what, line);
+            LOG.atLevel(run.isProbe() ? Level.DEBUG : Level.INFO).log("{}: {}", what, hiding.apply(line));
             Identity.ofLine(line).filter(_ -> run.isProbe()).ifPresent(identity::set);
         });
         var cause = Cause.EXITED;
@@ -166,6 +182,10 @@ public final class AgentRuns implements AutoCloseable {
         }
         var left = processes.get().beforeStop(run, ending);
         OptionalInt exit = Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
+        if (left.isPresent() && ending.mayHang() && exit.stream().noneMatch(ending::isSuccess)
+                && new StopCompletion(ending, left.get(), freezes, said).killAll()) {
+            exit = Shortage.outlast(what, run.timeout(), () -> runTimed(service, run, said));
+        }
         if (left.isEmpty() || exit.isEmpty() || !ending.isSuccess(exit.getAsInt())) {
             return exit;
         }
@@ -175,7 +195,8 @@ public final class AgentRuns implements AutoCloseable {
     }
 
     private boolean passes(RunAgent check) throws IOException, InterruptedException {
-        var said = new AgentOutput(check, line -> LOG.debug("{}: {}", check.subject(), line));
+        var hiding = AgentSecrets.hiding(check.environment());
+        var said = new AgentOutput(check, line -> LOG.debug("{}: {}", check.subject(), hiding.apply(line)));
         var exit = runUnlessStarved(check, said);
         return exit.equals(OptionalInt.of(0)) || exit.equals(OptionalInt.of(AgentExit.DEGRADED));
     }

@@ -5,6 +5,7 @@ import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import org.quorate.rgmanager.agent.FileParameters;
 import org.quorate.rgmanager.agent.ResourceAgentProcess;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
@@ -37,7 +38,8 @@ interface AgentCalls {
 
     private static OptionalInt exitCode(Path folder, RunAgent call, PrintStream err) throws InterruptedException {
         try {
-            var process = ResourceAgentProcess.start(folder, call, ProcessBuilder.Redirect.INHERIT);
+            var process = ResourceAgentProcess.start(folder, new FileParameters().resolve(call, System.err::println),
+                    ProcessBuilder.Redirect.INHERIT);
             return process.await(call.timeout());
         } catch (NoSuchFileException missing) {
             err.println("There is no agent " + missing.getMessage());

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.cli.ValueFiles;
 import org.quorate.system.CapturedOutput;
 import org.quorate.system.ChildProcess;
 
@@ -15,6 +16,7 @@ final class QuestionProcesses {
     private static final int MOST_BYTES = 65_536;
 
     private final Duration limit;
+    private final ValueFiles files = new ValueFiles();
     /** The last killed process of each agent. While it lives on, as on a dead disk, no other joins it. */
     private final Map<Path, ChildProcess> killed = new ConcurrentHashMap<>();
 
@@ -32,7 +34,8 @@ final class QuestionProcesses {
                 .redirectInput(new File("/dev/null")).redirectError(ProcessBuilder.Redirect.DISCARD)
                 .redirectErrorStream(!own);
         builder.environment().clear();
-        builder.environment().putAll(question.environment());
+        question.environment().forEach((name, value) ->
+                builder.environment().put(name, files.resolve(value, _ -> { })));
         builder.environment().putAll(
                 Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL", "C", "QUORATE_MOUNTS", mounts));
         try {

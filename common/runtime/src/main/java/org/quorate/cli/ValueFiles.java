@@ -1,0 +1,33 @@
+package org.quorate.cli;
+
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.quorate.config.resource.FileValue;
+
+/** Reads the parameters that are {@link FileValue}s, anew for each call of an agent. Any thread may ask. */
+public final class ValueFiles {
+    /** The last value of each file. A file that is lost must not fail the stop of what runs with its value. */
+    private final Map<String, String> last = new ConcurrentHashMap<>();
+
+    /**
+     * The value that a parameter of cluster.conf stands for.
+     *
+     * @param unreadable gets one line if its file cannot be read; the value is then the last one, or empty
+     */
+    public String resolve(String written, Consumer<String> unreadable) {
+        return FileValue.pathIn(written).map(path -> read(path, unreadable)).orElse(written);
+    }
+
+    private String read(String path, Consumer<String> unreadable) {
+        try {
+            last.put(path, PasswordFile.read(Path.of(path), "a parameter", _ -> { }).replace('\0', ' '));
+        } catch (IOException | InvalidPathException failed) {
+            unreadable.accept(failed.getMessage());
+        }
+        return last.getOrDefault(path, "");
+    }
+}
