@@ -100,12 +100,14 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
             case MemberRequest.TestFencing() when !root ->
                     session.refuse(id, new Refused("EPERM", "only root may test the fence devices"));
             case MemberRequest.TestDraft _, MemberRequest.ChangeQuery _, CcsRequest.PeaksSeen _,
-                    CcsRequest.LacksQuery _ when !root ->
+                    CcsRequest.LacksQuery _, MemberRequest.FilesQuery _, CcsRequest.CopyFile _ when !root ->
                     session.refuse(id, new Refused("EPERM", "only root may do that"));
             case MemberRequest.TestFencing() -> session.reply(id, loop.status().testFencing(members()));
             case MemberRequest.TestDraft draft -> session.reply(id, loop.status().testDraft(members(), draft));
             case MemberRequest.ChangeQuery query -> session.reply(id, loop.status().changes().forward(query));
             case CcsRequest.LacksQuery query -> session.reply(id, loop.status().lacks(query));
+            case MemberRequest.FilesQuery query -> session.reply(id, loop.status().files().all(members(), query));
+            case CcsRequest.CopyFile order -> copyFile(session, id, order);
             case CcsRequest.PeaksSeen(var peaks) -> {
                 loop.status().margins().record().add(peaks);
                 session.reply(id, new MemberReply.MarginsKept(Margins.NONE));
@@ -116,6 +118,14 @@ final class LocalRequests implements Handler<CcsRequest, CcsReply, CcsEvent> {
     List<String> members() {
         return loop.view().epoch().members().stream().filter(member -> member.isIn("ccs"))
                 .map(member -> member.name().name()).toList();
+    }
+
+    private void copyFile(Session<CcsReply, CcsEvent> session, long id, CcsRequest.CopyFile order) {
+        try {
+            session.reply(id, loop.status().files().copy(order));
+        } catch (RefusedException refused) {
+            session.refuse(id, refused.refused());
+        }
     }
 
     private void changeKey(Session<CcsReply, CcsEvent> session, long id) {

@@ -52,11 +52,21 @@ final class PeerRequests implements Handler<CcsPeerRequest, CcsPeerReply, CcsEve
             case MemberRequest.TestFencing() -> session.reply(id, loop.status().testOwnFencing());
             case MemberRequest.TestDraft draft -> session.reply(id, loop.status().testOwnDraft(draft));
             case MemberRequest.ChangeQuery query -> session.reply(id, loop.status().changes().answer(query));
+            case MemberRequest.FilesQuery query -> session.reply(id, loop.status().files().own(query));
+            case CcsPeerRequest.PutFile order -> putFile(session, id, order);
             case CcsPeerRequest.OwnEventsQuery query -> session.reply(id, loop.events().own(query));
             case CcsPeerRequest.KeepEvents copies -> {
                 loop.eventKeeper().keep(speaker, copies);
                 session.reply(id, new MemberReply.Events(System.currentTimeMillis(), List.of()));
             }
+        }
+    }
+
+    private void putFile(Session<CcsPeerReply, CcsEvent> session, long id, CcsPeerRequest.PutFile order) {
+        try {
+            session.reply(id, loop.status().files().put(session.client().node(), order));
+        } catch (RefusedException refused) {
+            session.refuse(id, refused.refused());
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
+import org.quorate.agents.files.FileLister;
 import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.agents.ready.ServiceLacks;
 import org.quorate.ccsd.file.Document;
@@ -30,6 +31,7 @@ import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.Obstacle;
 import org.quorate.protocol.ccs.Proof;
+import org.quorate.protocol.ccs.ServiceFile;
 import org.quorate.protocol.cman.CmanProtocol;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.CmanRequest;
@@ -64,13 +66,15 @@ final class OwnReadiness {
     private final MissingPrograms programs;
     private final AgentReadiness agents;
     private final ServiceLacks lacks;
+    private final FileLister lister = new FileLister();
     private final EssentialsLookup essentials;
     private final Supplier<Optional<String>> keyProblem;
     /** The latest. No other begins while it runs, so a hung file system costs one thread. */
     private Future<Inspection> inspection = CompletableFuture.completedFuture(Inspection.NONE);
     /** What the latest inspection has found in the operating system. */
     private volatile List<String> platform = List.of();
-    /** These two are of the latest inspection too. */
+    /** These three are of the latest inspection too. */
+    private volatile List<ServiceFile.Summary> serviceFiles = List.of();
     private volatile List<Proof> proofs = List.of();
     private volatile String boot = "";
 
@@ -135,7 +139,8 @@ final class OwnReadiness {
                 new FenceReply.Failures(checks, failures.attempts(), failures.faults()), overdue, hung),
                 Stream.concat(found.obstacles().stream(), watchdog.stream()).toList(), tested.testedMillis(),
                 tested.untestable(), platform, boot, proofs, tested.passed(), found.essentials(), tested.notUnfenced(),
-                tested.headStarts()).with(new KernelReader(paths).read().orElse(KernelReport.NONE));
+                tested.headStarts()).with(new KernelReader(paths).read().orElse(KernelReport.NONE))
+                .withFiles(serviceFiles);
     }
 
     /** Has this node's fenced test all devices; says why it did not. */
@@ -166,6 +171,7 @@ final class OwnReadiness {
                 Stream.concat(Stream.of(one.name()), one.altName().map(AltName::name).stream())).toList());
         proofs = new ProofFiles(paths).validFor(config);
         boot = Boot.ofUserSpace();
+        serviceFiles = lister.summaries(config.root(), node, paths);
         var obstacles = new ArrayList<>(found.obstacles());
         StateProbe.of(paths.stateFolder()).ifPresent(obstacles::add);
         keyProblem.get().ifPresent(why -> obstacles.add(Obstacle.ofNode(Obstacle.Kind.KEY, why)));

@@ -2,7 +2,9 @@ package org.quorate.ccsd.nodeagent.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ import org.quorate.protocol.ccs.MemberReply;
 import org.quorate.protocol.ccs.MemberRequest;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.NodeState;
+import org.quorate.protocol.ccs.ServiceFile;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -41,6 +44,7 @@ public final class StatusQueries {
     private final ResourceStates resources;
     private final ChangeRelay changes;
     private final MarginQueries margins;
+    private final FileSync files;
     private final SparingRounds<List<MemberProbes>> shared = new SparingRounds<>(SHORTEST);
     /** The outline, and the digest of the file that it was made from. Guarded by this. */
     private CcsReply.Document outline;
@@ -54,6 +58,7 @@ public final class StatusQueries {
         this.state = state;
         this.peers = peers;
         resources = new ResourceStates(paths, self, peers);
+        files = new FileSync(paths, self, active, peers);
         changes = new ChangeRelay(paths, peers);
         margins = new MarginQueries(self, new OwnMargins(paths, active.get().config().name(), self), active, peers);
     }
@@ -71,6 +76,11 @@ public final class StatusQueries {
     /** The answers about margins. */
     public MarginQueries margins() {
         return margins;
+    }
+
+    /** The answers about the files of services. */
+    public FileSync files() {
+        return files;
     }
 
     /** The answers about changes. */
@@ -117,9 +127,17 @@ public final class StatusQueries {
         long each = limit * 2 / 3;
         var answers = new TimedRound(Duration.ofMillis(limit)).ofEach(members, node -> node.equals(self)
                 ? ownProbes(each) : peers.ask(node, new CcsPeerRequest.OwnProbesQuery(each), LONGEST));
+        var states = new HashMap<String, String>();
         return members.stream().map(node -> answers.get(node)
-                .map(one -> one.probes().with(one.probes().readiness().withFile(fileRemark(one.state()))))
+                .map(one -> one.probes().with(one.probes().readiness().withFile(fileRemark(one.state())))
+                        .withFiles(one.probes().files().stream().map(file -> numbered(file, states)).toList()))
                 .orElseGet(() -> MemberProbes.only(NodeReadiness.unknown(node, "its ccsd does not answer")))).toList();
+    }
+
+    /** Equal digests get equal numbers. With a digest, a user could test guesses of a password. */
+    private static ServiceFile.Summary numbered(ServiceFile.Summary file, Map<String, String> numbers) {
+        return !file.isCompared() ? file : new ServiceFile.Summary(file.service(), file.path(),
+                numbers.computeIfAbsent(file.state(), _ -> Integer.toString(numbers.size())));
     }
 
     /**

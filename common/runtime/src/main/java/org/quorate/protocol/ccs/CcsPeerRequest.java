@@ -6,7 +6,7 @@ import org.quorate.wire.Asks;
 /** A request to another node's ccsd, over a connection authenticated by the cluster key. */
 public sealed interface CcsPeerRequest permits CcsPeerRequest.Fetch, CcsPeerRequest.Stage, CcsPeerRequest.StateQuery,
         CcsPeerRequest.Offer, CcsPeerRequest.ChangeKey, CcsPeerRequest.OwnProbesQuery, CcsPeerRequest.OwnEventsQuery,
-        CcsPeerRequest.KeepEvents, MemberRequest {
+        CcsPeerRequest.KeepEvents, CcsPeerRequest.PutFile, MemberRequest {
     /** Asks for {@link CcsPeerReply.Held}. */
     record Fetch() implements CcsPeerRequest, Asks<CcsPeerReply.Held> {}
 
@@ -79,4 +79,8 @@ public sealed interface CcsPeerRequest permits CcsPeerRequest.Fetch, CcsPeerRequ
      * @param events      in the form of {@code EventBytes}
      */
     record KeepEvents(long clockMillis, byte[] events) implements CcsPeerRequest, Asks<MemberReply.Events> {}
+
+    /** Replaces, creates or removes a file, folder or link of a service. */
+    record PutFile(String service, ServiceFile file, byte[] content) implements CcsPeerRequest,
+            Asks<MemberReply.FileLists> {}
 }

@@ -34,7 +34,9 @@ public final class CcsProtocol {
                     .with(0x800A, MemberRequest.ChangeQuery.class)
                     .with(0x8014, CcsRequest.EventsQuery.class)
                     .with(0x8028, MemberRequest.MarginsQuery.class)
-                    .with(0x8029, CcsRequest.PeaksSeen.class),
+                    .with(0x8029, CcsRequest.PeaksSeen.class)
+                    .with(0x8030, MemberRequest.FilesQuery.class)
+                    .with(0x8031, CcsRequest.CopyFile.class),
             new Messages<CcsReply>()
                     .with(1, CcsReply.Document.class)
                     .with(2, CcsReply.Updated.class)
@@ -50,7 +52,8 @@ public final class CcsProtocol {
                     .with(0x8008, MemberReply.Resources.class)
                     .with(0x8009, MemberReply.ChangeState.class)
                     .with(0x8014, MemberReply.Events.class)
-                    .with(0x8028, MemberReply.MarginsKept.class),
+                    .with(0x8028, MemberReply.MarginsKept.class)
+                    .with(0x8030, MemberReply.FileLists.class),
             new Messages<CcsEvent>().with(1, CcsEvent.Changed.class));
 
     /** What two ccsd may say to each other. */
@@ -68,7 +71,9 @@ public final class CcsProtocol {
                     .with(0x800A, MemberRequest.ChangeQuery.class)
                     .with(0x8015, CcsPeerRequest.KeepEvents.class)
                     .with(0x8016, CcsPeerRequest.OwnEventsQuery.class)
-                    .with(0x8028, MemberRequest.MarginsQuery.class),
+                    .with(0x8028, MemberRequest.MarginsQuery.class)
+                    .with(0x8030, MemberRequest.FilesQuery.class)
+                    .with(0x8032, CcsPeerRequest.PutFile.class),
             new Messages<CcsPeerReply>()
                     .with(1, CcsPeerReply.Held.class)
                     .with(2, CcsPeerReply.Staged.class)
@@ -80,7 +85,8 @@ public final class CcsProtocol {
                     .with(0x8008, MemberReply.Resources.class)
                     .with(0x8009, MemberReply.ChangeState.class)
                     .with(0x8014, MemberReply.Events.class)
-                    .with(0x8028, MemberReply.MarginsKept.class),
+                    .with(0x8028, MemberReply.MarginsKept.class)
+                    .with(0x8030, MemberReply.FileLists.class),
             new Messages<>());
 
     private CcsProtocol() {}

@@ -9,7 +9,8 @@ import org.quorate.wire.Asks;
 public sealed interface CcsRequest permits CcsRequest.DocumentQuery, CcsRequest.JoinQuery, CcsRequest.Subscribe,
         CcsRequest.StatusQuery, CcsRequest.Update, CcsRequest.Reload, CcsRequest.DryRun, CcsRequest.NodesQuery,
         CcsRequest.HistoryQuery, CcsRequest.VersionQuery, CcsRequest.ChangeKey, CcsRequest.OutlineQuery,
-        CcsRequest.ProbesQuery, CcsRequest.PeaksSeen, CcsRequest.EventsQuery, CcsRequest.LacksQuery, MemberRequest {
+        CcsRequest.ProbesQuery, CcsRequest.PeaksSeen, CcsRequest.EventsQuery, CcsRequest.LacksQuery,
+        CcsRequest.CopyFile, MemberRequest {
     /** Asks for the configuration in force: {@link CcsReply.Document}. */
     record DocumentQuery() implements CcsRequest, Asks<CcsReply.Document> {}
 
@@ -118,4 +119,8 @@ public sealed interface CcsRequest permits CcsRequest.DocumentQuery, CcsRequest.
      */
     record LacksQuery(List<String> services, boolean survey, long limitMillis)
             implements CcsRequest, Asks<CcsReply.Lacks> {}
+
+    /** Has this node's ccsd make a member's entry equal to this one of its own, which a listing has shown. */
+    record CopyFile(String node, String service, ServiceFile file) implements CcsRequest,
+            Asks<MemberReply.FileLists> {}
 }

@@ -22,11 +22,12 @@ import org.quorate.protocol.kernel.KernelReport;
  * @param headStarts        one if its next failure may start a fence race, else none
  * @param margins           the tightest of those that it has measured close to their limits
  * @param kernel            what is wrong with the lockspaces of its kernel
+ * @param files             the state of the files of the services that it may run
  */
 public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, long fenceTestedMillis,
         Map<String, String> untestable, List<String> platform, String boot, List<Proof> proofs,
         List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
-        List<HeadStart> headStarts, List<Margin> margins, KernelReport kernel) {
+        List<HeadStart> headStarts, List<Margin> margins, KernelReport kernel, List<ServiceFile.Summary> files) {
     /** The time of a member that has no fence device to test. */
     public static final long NO_DEVICES = Long.MAX_VALUE;
 
@@ -42,6 +43,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
         headStarts = headStarts == null ? List.of() : headStarts;
         margins = margins == null ? List.of() : margins;
         kernel = kernel == null ? KernelReport.NONE : kernel;
+        files = files == null ? List.of() : files;
     }
 
     /** A member without margins. */
@@ -50,7 +52,7 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
             List<PassedTest> passedTests, List<NodeReadiness.Finding> essentials, List<MissingUnfence> notUnfenced,
             List<HeadStart> headStarts) {
         this(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests, essentials,
-                notUnfenced, headStarts, List.of(), KernelReport.NONE);
+                notUnfenced, headStarts, List.of(), KernelReport.NONE, List.of());
     }
 
     /** A member that has not told its proofs. */
@@ -73,18 +75,24 @@ public record MemberProbes(NodeReadiness readiness, List<Obstacle> obstacles, lo
     /** The same with another readiness. */
     public MemberProbes with(NodeReadiness other) {
         return new MemberProbes(other, obstacles, fenceTestedMillis, untestable, platform, boot, proofs, passedTests,
-                essentials, notUnfenced, headStarts, margins, kernel);
+                essentials, notUnfenced, headStarts, margins, kernel, files);
     }
 
     /** These probes with the margins that are close to their limits. */
     public MemberProbes with(List<Margin> close) {
         return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
-                passedTests, essentials, notUnfenced, headStarts, close, kernel);
+                passedTests, essentials, notUnfenced, headStarts, close, kernel, files);
     }
 
     /** These probes with a report on the kernel's lockspaces. */
     public MemberProbes with(KernelReport report) {
         return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
-                passedTests, essentials, notUnfenced, headStarts, margins, report);
+                passedTests, essentials, notUnfenced, headStarts, margins, report, files);
+    }
+
+    /** These probes with the state of the services' files. */
+    public MemberProbes withFiles(List<ServiceFile.Summary> states) {
+        return new MemberProbes(readiness, obstacles, fenceTestedMillis, untestable, platform, boot, proofs,
+                passedTests, essentials, notUnfenced, headStarts, margins, kernel, states);
     }
 }

@@ -41,4 +41,29 @@ public sealed interface MemberReply extends CcsReply, CcsPeerReply {
 
     /** Whether the services of a change have settled, after a wait of a few seconds at most. */
     record ChangeState(RgReply.Ended ended) implements MemberReply {}
+
+    /** The files of a service on the members that may run it. The answer to a copy has none. */
+    record FileLists(List<FileList> members) implements MemberReply {
+        public FileLists {
+            members = List.copyOf(members);
+        }
+    }
+
+    /**
+     * The files of a service on one member, each folder before its content.
+     *
+     * @param problem why they are not known; else empty
+     * @param links   words for each path of the service that a symbolic link leads elsewhere
+     */
+    record FileList(String node, String problem, List<ServiceFile> files, List<String> links) {
+        public FileList {
+            files = List.copyOf(files);
+            links = List.copyOf(links);
+        }
+
+        /** The files of a member are not known, or cannot be replaced. */
+        public static FileList leftOut(String node, String problem) {
+            return new FileList(node, problem, List.of(), List.of());
+        }
+    }
 }

@@ -27,6 +27,9 @@ public sealed interface MemberRequest extends CcsRequest, CcsPeerRequest {
     /** Asks for the states of the resources. */
     record ResourcesQuery() implements MemberRequest, Asks<MemberReply.Resources> {}
 
+    /** Asks for the files of a service that can be copied. */
+    record FilesQuery(String service) implements MemberRequest, Asks<MemberReply.FileLists> {}
+
     /** Asks the rgmanager of the named node whether a change has settled. */
     record ChangeQuery(String node, Touched touched, long ageMillis) implements MemberRequest,
             Asks<MemberReply.ChangeState> {}
