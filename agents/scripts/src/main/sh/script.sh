@@ -154,6 +154,15 @@ stop() {
     [ "$code" -eq 7 ] || failed stop "$code"
 }
 
+# reload: LSB's 2 and 3 say that the script has no such action.
+reload() {
+    validate || return "$OCF_ERR_GENERIC"
+    run reload && return
+    code=$?
+    [ "$code" -ne 2 ] && [ "$code" -ne 3 ] || return "$OCF_ERR_UNIMPLEMENTED"
+    failed reload "$code"
+}
+
 # sees_a_neighbour: whether a probe has succeeded only because another resource runs the same program.
 sees_a_neighbour() {
     [ -n "${QUORATE_PROBE:-}" ] && [ -r "$here/neighbour-shellfuncs" ] || return
@@ -187,6 +196,7 @@ case ${1:-} in
     stop) stop ;;
     status | monitor) status ;;
     restart) stop && start ;;
+    reload) reload ;;
     validate-all | verify-all) validate ;;
     meta-data) meta_data ;;
     *) unimplemented "${1:-}" ;;

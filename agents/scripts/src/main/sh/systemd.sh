@@ -396,6 +396,14 @@ status() {
     take_over
 }
 
+reload() {
+    [ "$(systemctl show --value -p CanReload -- "$unit")" = yes ] || return "$OCF_ERR_UNIMPLEMENTED"
+    tell systemctl reload -- "$unit" && return
+    ocf_log err "cannot reload $unit: $complaint"
+    find_state && explain
+    return "$OCF_ERR_GENERIC"
+}
+
 stop() {
     recall
     find_state || return
@@ -541,4 +549,5 @@ command -v systemctl > /dev/null || case ${1:-} in
     probe) exit "$OCF_NOT_RUNNING" ;;
     ready) lacks 'program systemctl' || exit "$OCF_ERR_INSTALLED" ;;
 esac
+[ "${1:-}" != reload ] || { prepared reload; exit; }
 dispatch "$@"

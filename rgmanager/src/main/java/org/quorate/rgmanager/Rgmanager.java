@@ -36,6 +36,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.crm.CrmServer;
 import org.quorate.rgmanager.drill.DriverStarter;
+import org.quorate.rgmanager.health.HealthChecks;
 import org.quorate.rgmanager.notice.LinkWatch;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.process.ResourceProcesses;
@@ -116,6 +117,7 @@ public final class Rgmanager {
                     Freezes.of(context.paths()), Optional.of(members));
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), members::oldest,
                     this::tell);
+            var health = new HealthChecks(Freezes.of(context.paths()), processes::of, this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
@@ -127,8 +129,8 @@ public final class Rgmanager {
                     loop.get().agentRequests()::managers);
             var disks = DiskList.in(context.paths().runFolder());
             disks.write(Map.of());
-            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, proofs, scripts, notifier, file,
-                    attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
+            loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, health, proofs, scripts, notifier,
+                    file, attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), disks, walks, this::ended));
             var stored = attributes.read();
             tell(new ServicesEvent.AttributesRead(stored));
@@ -154,6 +156,7 @@ public final class Rgmanager {
                 loop.get().close();
                 commands.close();
                 checks.close();
+                health.close();
                 agents.close();
                 guard.ifPresent(EssentialsGuard::close);
                 processes.close();

@@ -24,6 +24,7 @@ import org.quorate.protocol.pulse.PulseQuestion;
 import org.quorate.protocol.rgmanager.RgEvent;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
 import org.quorate.rgmanager.check.ReadinessTests;
@@ -37,6 +38,7 @@ import org.quorate.rgmanager.core.state.ServicesEvent;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 import org.quorate.rgmanager.drill.DriverStarter;
 import org.quorate.rgmanager.drill.TurnRelay;
+import org.quorate.rgmanager.health.HealthChecks;
 import org.quorate.rgmanager.notice.Notifier;
 import org.quorate.rgmanager.script.EventScripts;
 import org.quorate.rgmanager.watch.CallLimits;
@@ -87,6 +89,7 @@ final class ServicesLoop implements Closeable {
      * @param locks  the locks of services
      * @param agents resource agents
      * @param processes the main processes of resources
+     * @param health the health checks of resources
      * @param proofs the memory of the services that have run here
      * @param scripts event scripts
      * @param notifier who tells people of events
@@ -102,8 +105,8 @@ final class ServicesLoop implements Closeable {
      * @param walks  starts the driver of a drill or patch
      * @param onEnd  called once the core has nothing to do any more: whether that is in order, and why
      */
-    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, ServiceProofs proofs,
-            EventScripts scripts,
+    record Links(CmanLink cman, ServiceLocks locks, AgentRuns agents, MainProcesses processes, HealthChecks health,
+            ServiceProofs proofs, EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
             Rebooter node, DumpFile dump, DiskList disks, DriverStarter walks, BiConsumer<Boolean, String> onEnd) {}
@@ -125,10 +128,14 @@ final class ServicesLoop implements Closeable {
 
     ServicesLoop start(Links through) {
         links = through;
-        links.agents().reportTimes((service, call, took) -> limits.timeOf(service, call, took).ifPresent(peaks));
+        links.agents().reportTimes(this::noteTime);
         loop.start();
         links.cman().group().pulse(WatchedDaemon.RGMANAGER, Pulse.Waits.NONE);
         return this;
+    }
+
+    private void noteTime(ServiceName service, RunAgent call, Duration took) {
+        limits.timeOf(service, call, took).ifPresent(peaks);
     }
 
     /** Drops an event into the event queue, from any thread. */
@@ -202,17 +209,15 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.TryArrival(var vm, long number) -> links.locks().tryArrival(vm, number);
             case ServicesEffect.RunTheAgent(var caller, var agent) when Probes.isCaller(caller) ->
                     links.agents().start(caller, links.commands().apply(agent), this::tell);
-            case ServicesEffect.RunTheAgent(var service, var agent) -> {
-                checks.began(service, agent);
-                addresses.before(service, agent);
-                links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
-                    checks.ended(service);
-                    links.processes().after(service, agent, ended.exitCode());
-                    links.proofs().ended(service, agent, ended.exitCode());
-                    tell(ended);
-                });
+            case ServicesEffect.RunTheAgent(var service, var call) when call.isHealthCheck() ->
+                    links.health().call(service, call);
+            case ServicesEffect.RunTheAgent(var service, var agent) -> run(service, agent);
+            case ServicesEffect.EndTheAgent(var service) -> {
+                links.agents().end(service);
+                links.health().cancel(service);
             }
-            case ServicesEffect.EndTheAgent(var service) -> links.agents().end(service);
+            case ServicesEffect.WatchHealth order -> links.health().watch(order, this::noteTime);
+            case ServicesEffect.UnwatchHealth(var node) -> links.health().unwatch(node);
             case ServicesEffect.Remember(var services, int version, var others) -> {
                 var kept = others.entrySet().stream().map(k -> new RunningFile.Kept(k.getKey(),
                         links.documents().of(k.getValue()))).toList();
@@ -279,6 +284,20 @@ final class ServicesLoop implements Closeable {
                 links.onEnd().accept(inOrder, why);
             }
         }
+    }
+
+    private void run(ServiceName service, RunAgent agent) {
+        checks.began(service, agent);
+        addresses.before(service, agent);
+        links.agents().start(service, links.commands().apply(links.processes().before(agent)), ended -> {
+            checks.ended(service);
+            links.processes().after(service, agent, ended.exitCode());
+            links.proofs().ended(service, agent, ended.exitCode());
+            if (agent.operation().equals("start") && ended.exitCode() == 0 && links.processes().hasProgram(agent)) {
+                tell(new ServicesEvent.ProgramStarted(service, agent.node()));
+            }
+            tell(ended);
+        });
     }
 
     private void store(StoredAttributes copy) {

@@ -14,6 +14,7 @@ import org.quorate.protocol.fence.FenceReply;
 import org.quorate.protocol.rgmanager.Decision;
 import org.quorate.protocol.rgmanager.Explanation;
 import org.quorate.protocol.rgmanager.Instance;
+import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.Sighting;
 
@@ -77,7 +78,7 @@ public final class Withheld {
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
                 facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders(),
                 facts.sightings().stream().map(Sighting::withoutOutput).toList(), facts.breaches(), facts.walk(),
-                facts.lacks());
+                facts.lacks(), facts.unhealthy());
     }
 
     /** Without reasons and errors, and without who has given an order. */
@@ -103,6 +104,12 @@ public final class Withheld {
             case ClusterEvent.WalkChanged one ->
                     new ClusterEvent.WalkChanged(one.walk(), one.stage(), one.node(), text(one.text()), "");
         };
+    }
+
+    /** Without the answer of its health check. */
+    public static ResourceFact from(ResourceFact one) {
+        return new ResourceFact(one.service(), one.node(), one.path(), one.name(), one.depth(), one.state(),
+                one.paused(), one.health(), "");
     }
 
     /** Without its note. */

@@ -99,7 +99,7 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, C
         var found = Stream.of(silences, findings.all(), members.all(), new ReplicaProblems(instances).beside(ofAgents),
                         orders.all(), kernelProblems(all),
                         orders.ofReserved(known), new SightingProblems(facts.sightings(), orders.nodes(), known).all(),
-                        ofAgents.stream(),
+                        ofAgents.stream(), new FileProblems(ofMembers(), known).all(),
                         config.stream().flatMap(file -> proofs.notices(file, known, instances)),
                         new MarginProblems(ofMembers(), config, ZoneId::systemDefault).all(),
                         facts.walk().stream().flatMap(walk -> new WalkProblems(walk).all(all)),

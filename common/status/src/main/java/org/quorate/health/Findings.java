@@ -1,5 +1,6 @@
 package org.quorate.health;
 
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -7,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.AccessGuard;
 import org.quorate.config.QuorumDiskConfig;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.protocol.cman.Exclusion;
 import org.quorate.protocol.cman.Link;
 import org.quorate.protocol.cman.NodeName;
@@ -22,7 +24,7 @@ record Findings(DaemonAnswers answers, long nowMs) {
     Stream<HealthProblem> all() {
         return Stream.of(exclusion(), awaited(), daemons(), links(), quorumDisk(), handsOff(), breaches(),
                 missedOrders(), answers.added().stream().map(service -> ServiceProblems.aboutToStart(service.text())),
-                pastFailures())
+                unhealthy(), stoppedResources(), pastFailures())
                 .flatMap(some -> some);
     }
 
@@ -76,6 +78,20 @@ record Findings(DaemonAnswers answers, long nowMs) {
                         ProblemKind.RULE_BROKEN.ofService(breach.service().text(), node.name()).because(breach.why())));
     }
 
+    private Stream<HealthProblem> unhealthy() {
+        return answers.facts().unhealthy().stream().flatMap(alarm -> answers.nodes().stream()
+                .filter(node -> node.id() == alarm.node())
+                .map(node -> ProblemKind.UNHEALTHY.ofService(alarm.service().text(), node.name(), alarm.resource()))
+                .map(problem -> answers.facts().failures().stream().filter(one -> one.service().equals(alarm.service()))
+                        .findFirst().map(one -> problem.because(one.reason()).since(one.when() * 1000))
+                        .orElse(problem)));
+    }
+
+    private Stream<HealthProblem> stoppedResources() {
+        return answers.config().stream().flatMap(config -> StoppedResource.allOf(config.root()).stream())
+                .map(one -> ProblemKind.RESOURCE_STOPPED.ofService(one.service(), one.name()));
+    }
+
     private Stream<HealthProblem> links() {
         return answers.nodes().stream().flatMap(node -> node.links().stream().filter(Link::isDown)
                 .map(link -> ProblemKind.LINK_DOWN.ofNode(node.name(), Integer.toString(link.number()))
@@ -97,7 +113,8 @@ record Findings(DaemonAnswers answers, long nowMs) {
         var unrecovered = Stream.concat(answers.resources().instances().instances().stream()
                         .filter(one -> one.is(InstanceState.FAILED)).map(Instance::service),
                 answers.resources().services().services().stream().filter(ServiceRecord::partial)
-                        .map(ServiceRecord::name)).collect(Collectors.toSet());
+                        .map(ServiceRecord::name)).collect(Collectors.toCollection(HashSet::new));
+        answers.facts().unhealthy().forEach(alarm -> unrecovered.add(alarm.service()));
         return answers.facts().failures().stream()
                 .filter(one -> states.get(one.service()) == (one.givenUp() ? ServiceState.DISABLED
                         : ServiceState.STARTED))
@@ -122,6 +139,8 @@ record Findings(DaemonAnswers answers, long nowMs) {
                 causes.put(record.name().text(), joined(decision, told ? "" : "it waits for " + service.waitsFor()));
             }
         }
+        answers.facts().orders().notes().forEach(note -> causes.putIfAbsent(note.service().text(),
+                OrderProblems.noteOf(answers.facts().orders(), note.service(), "")));
         causes.values().removeIf(String::isEmpty);
         return causes;
     }

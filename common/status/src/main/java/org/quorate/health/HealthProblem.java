@@ -118,6 +118,11 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         return namesOf(ProblemKind.RESOURCE_PAUSED).get(1);
     }
 
+    /** The name of the resource of a {@link ProblemKind#RESOURCE_STOPPED}. */
+    public String stoppedResource() {
+        return namesOf(ProblemKind.RESOURCE_STOPPED).get(1);
+    }
+
     /** The device of a {@link ProblemKind#FENCE_DEVICE_UNTESTABLE}. */
     public String device() {
         return namesOf(ProblemKind.FENCE_DEVICE_UNTESTABLE).getFirst();

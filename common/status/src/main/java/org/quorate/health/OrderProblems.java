@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.OrderFacts;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceState;
 
 /**
@@ -17,9 +18,18 @@ record OrderProblems(OrderFacts facts, Map<Integer, ClusterStatus.Node> nodes) {
 
     Stream<HealthProblem> all() {
         return Stream.of(facts.pausedResources().stream()
-                        .map(one -> ProblemKind.RESOURCE_PAUSED.ofService(one.service().text(), one.path())),
+                        .map(one -> ProblemKind.RESOURCE_PAUSED.ofService(one.service().text(), one.path())
+                                .because(noteOf(facts, one.service(), one.path()))),
                 facts.bans().stream().map(this::of), facts.pendingUpdates().stream().map(this::of),
                 facts.abandoned().stream().map(this::of)).flatMap(some -> some);
+    }
+
+    /** The reason and the end of the pause of a resource, or with an empty path of a service; empty without both. */
+    static String noteOf(OrderFacts facts, ServiceName service, String path) {
+        return facts.notes().stream().filter(one -> one.service().equals(service) && one.path().equals(path))
+                .flatMap(one -> Stream.of(one.reason(), one.until() == 0 ? ""
+                        : "the pause ends at " + Instant.ofEpochSecond(one.until())))
+                .filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
     }
 
     private HealthProblem of(OrderFacts.Ban ban) {

@@ -64,6 +64,9 @@ public enum ProblemKind {
                     + " {0}`.", "service start {0}"),
     SERVICE_GIVEN_UP(Severity.CRITICAL, "{0} failed, and the cluster disabled it",
             "Remove the cause, then run `quorate service start {0}`.", "service start {0}"),
+    UNHEALTHY(Severity.CRITICAL, "{0} runs on {1}, but {2} fails its health check",
+            "It stays there until the check passes, so look for a mistake in the check, or a cause that all nodes"
+                    + " share, such as a database elsewhere. `quorate status {0}` shows the last answer."),
     NO_PRIMARY(Severity.CRITICAL, "{0} has no primary",
             "`quorate service why {0}` says why no replica is promoted."),
     COPIES_CONTRADICT(Severity.CRITICAL, "The copies of {0} contradict each other, as {1} has found",
@@ -193,6 +196,9 @@ public enum ProblemKind {
     RESOURCE_PAUSED(Severity.WARNING, "{1} of {0} is paused",
             "Nobody would notice its failure. When the work is done, run `quorate service resume {0}`.",
             "service resume {0}"),
+    RESOURCE_STOPPED(Severity.WARNING, "{1} of {0} is stopped",
+            "The service runs without it, and without what is nested in it. When the work is done, run `quorate"
+                    + " service start {0} {1}`."),
     UPDATE_PENDING(Severity.WARNING, "{0} still runs by version {2} of cluster.conf on {1}",
             "A failure would apply the update unplanned. Apply it with `quorate service resume {0}`.",
             "service resume {0}"),
@@ -231,6 +237,9 @@ public enum ProblemKind {
             "Repair another node for it, make room there, or relax its rules."
                     + " `quorate check --if-down {1}` shows the whole"
                     + " effect."),
+    FILES_DIFFER(Severity.WARNING, "Files of {0} differ on {1}",
+            "Run `quorate service sync {0}` on the node that has the right files, or a failover changes them."
+                    + " If they differ on purpose, run `quorate accept files-differ {0} --for TIME --reason TEXT`."),
     STARTS_AT_BOOT(Severity.WARNING, "A part of {0} starts at boot on {1}",
             "It would run twice after a reboot. Disable it there, so that only the cluster starts it."),
     PLATFORM(Severity.WARNING, "A setting of the operating system will break {0}",
@@ -283,7 +292,7 @@ public enum ProblemKind {
             RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
             NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
             NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT, RIVAL_COPIES,
-            COPY_OF_STOPPED);
+            COPY_OF_STOPPED, UNHEALTHY, FILES_DIFFER);
 
     private final Severity severity;
     private final String title;

@@ -290,6 +290,9 @@ class HealthTest {
         n2 sees START_FAILED              | warning  | start-failed            | quorate service clear web.
         n2 breaks apart from db, no root  | warning  | rule-broken             | relax the rule.
         paused script:app                 | warning  | resource-paused         | quorate service resume web.
+        unhealthy script:app              | critical | unhealthy               | quorate status web
+        n2 has files 1                    | warning  | files-differ            | quorate service sync web
+        n1 has files missing              | warning  | files-differ            | quorate service sync web
         runs by 1                         | warning  | update-pending          | quorate service resume web.
         runs by 1, frozen, reserved by n1 | warning  | update-pending          | quorate resume n1.
         removed STARTED, no root          | warning  | service-abandoned       | quorate service stop old.

@@ -16,6 +16,7 @@ import org.quorate.config.xml.ClusterFile;
 import org.quorate.protocol.ccs.MemberProbes;
 import org.quorate.protocol.ccs.NodeReadiness;
 import org.quorate.protocol.ccs.Obstacle;
+import org.quorate.protocol.ccs.ServiceFile;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.Exclusion;
@@ -111,7 +112,9 @@ final class Scene {
                 after("hung ").filter(_ -> self.equals("n1")).toList(),
                 after("silent ").map(daemon -> new SilentDaemon(new NodeName("n2"), WatchedDaemon.valueOf(daemon), 5,
                         SilentDaemon.Remedy.REMOVAL, 120, false)).toList(),
-                Optional.of(config()), NAMES.stream().map(this::probes).toList(),
+                Optional.of(config()), NAMES.stream().map(node -> probes(node).withFiles(List.of(
+                        new ServiceFile.Summary(WEB.text(), "/etc/web", after(node + " has files ").findFirst()
+                                .orElse("0"))))).toList(),
                 has("added") ? List.of(WEB) : List.of(), withheld ? Withheld.from(facts()) : facts(),
                 Optional.of(kernel(self)).filter(_ -> has("gfs2")))
                 .status(NOW_MS, text -> withheld ? text : text.replace("hunter2", "..."));
@@ -176,7 +179,8 @@ final class Scene {
                 NAMES.stream().flatMap(node -> after(node + " sees ").map(text -> (text + " FULL").split(" ", -1))
                         .map(words -> new Sighting(WEB, id(node), Sighting.Kind.valueOf(words[0]),
                                 "service:web/fs:data", 1, 1, "").as(Sighting.Credence.valueOf(words[1])))).toList(),
-                after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList(), List.of());
+                after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList(), List.of(), List.of(),
+                after("unhealthy ").map(resource -> new ServiceFacts.Unhealthy(WEB, 1, resource)).toList());
     }
 
     private OrderFacts orders() {
@@ -186,7 +190,8 @@ final class Scene {
                 after("runs by ").map(by -> new OrderFacts.PendingUpdate(WEB, 1, Integer.parseInt(by))).toList(),
                 after("removed ").map(state -> new OrderFacts.Abandoned(old,
                         ServiceRecord.unwritten(old).ownedBy(1).in(ServiceState.valueOf(state), 1))).toList(),
-                after("reserved by ").map(node -> new OrderFacts.Reserved(WEB, id(node), has("seen off"))).toList());
+                after("reserved by ").map(node -> new OrderFacts.Reserved(WEB, id(node), has("seen off"))).toList(),
+                after("noted ").map(why -> new OrderFacts.PauseNote(WEB, "", 86_400, why)).toList());
     }
 
     private String score(int node) {

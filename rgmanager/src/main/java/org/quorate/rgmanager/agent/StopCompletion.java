@@ -16,6 +16,9 @@ import org.quorate.time.Moment;
 final class StopCompletion {
     /** A shorter wait is not worth a line in the log. */
     private static final Duration QUIET = Duration.ofSeconds(1);
+    /** For so long, and this often, killed processes are looked for before their stop is repeated. */
+    private static final Duration DYING = Duration.ofSeconds(10);
+    private static final Duration LOOK = Duration.ofMillis(20);
 
     private final Tracking.Ending ending;
     private final StoppedProcesses processes;
@@ -71,6 +74,19 @@ final class StopCompletion {
                 case StopStep.Check _ -> throw new AssertionError("the answer to a check asks for another");
             }
         }
+    }
+
+    /** Kills the processes after a stop that has failed, and returns whether there were any. */
+    boolean killAll() throws InterruptedException {
+        var pids = processes.look().stream().map(ResourceProcess::pid).toList();
+        if (!pids.isEmpty()) {
+            said.progress("the stop has failed; it is repeated after a kill of " + processes.text(pids));
+            processes.kill(pids);
+        }
+        while (!processes.look().isEmpty() && waited().compareTo(DYING) < 0) {
+            Thread.sleep(LOOK);
+        }
+        return !pids.isEmpty();
     }
 
     private boolean fail(String cause) {

@@ -30,6 +30,7 @@ import org.quorate.rgmanager.core.order.HandsOffNode;
 import org.quorate.rgmanager.core.order.JointShutdown;
 import org.quorate.rgmanager.core.order.OrderCalls;
 import org.quorate.rgmanager.core.order.OrderRequests;
+import org.quorate.rgmanager.core.order.PauseEnds;
 import org.quorate.rgmanager.core.order.RequestRouter;
 import org.quorate.rgmanager.core.order.Settling;
 import org.quorate.rgmanager.core.order.StoredOrders;
@@ -99,6 +100,7 @@ public final class Services {
     private final OrderRequests orderRequests;
     private final OrderCalls orderCalls;
     private final JointShutdown shutdown;
+    private final PauseEnds pauseEnds;
 
     /**
      * A manager that knows nothing yet.
@@ -124,6 +126,7 @@ public final class Services {
         });
         events = new EventMaster(context, peerCalls);
         replication = new Replication(context, workers, peerCalls);
+        context.health().alarms().writeBy(replication.attributes()::send);
         facts = new Facts(context, replication);
         probes = new Probes(context, workers, replication.attributes());
         readiness = new Readiness(context, replication.attributes());
@@ -144,6 +147,7 @@ public final class Services {
                 () -> events.isBusy() || fencing.isUnderWay());
         orderRequests = new OrderRequests(context, peerCalls, router, answers, settling, probes, readiness);
         orderCalls = new OrderCalls(context, peerCalls, workers, orders, replication, probes.sightings(), settling);
+        pauseEnds = new PauseEnds(context, router, orderRequests, answers);
         shutdown = new JointShutdown(context, router, answers);
         agreement = new EpochSync(context, peerCalls, workers, records, part, reconciler, events, maintenance,
                 replication, orders, handsOff, probes, readiness);
@@ -198,6 +202,9 @@ public final class Services {
             case ServicesEvent.CheckDue(var service) -> workers.of(service).checks().due();
             case ServicesEvent.ProcessExited(var service, var node) ->
                     workers.of(service).checkEarly(node, EarlyChecks.Sign.PROCESS_EXITED);
+            case ServicesEvent.ProgramStarted(var service, var node) ->
+                    workers.of(service).checks().programStarted(node);
+            case ServicesEvent.HealthAnswered answer -> workers.of(answer.service()).checks().healthAnswered(answer);
             case ServicesEvent.AddressRemoved(var service, var node) ->
                     workers.of(service).checkEarly(node, EarlyChecks.Sign.ADDRESS_REMOVED);
             case ServicesEvent.LockLate(var service, long number) -> workers.of(service).lockWait().late(number);
@@ -324,6 +331,7 @@ public final class Services {
             readiness.survey();
         }
         readiness.tick();
+        pauseEnds.tick();
         context.calls().reportSlow();
         reconfiguration.reportWaits();
         context.wake(WATCH_INTERVAL, new ServicesEvent.WatchDue());
@@ -429,6 +437,7 @@ public final class Services {
         context.history().keep(context.services());
         records.remember();
         orders.withdrawRemoved(old);
+        context.health().alarms().endRemoved();
         probes.configured(old);
         readiness.survey();
         endRetryDelays(old);

@@ -460,7 +460,8 @@ final class PredictionRun {
                     ServicesEffect.Remember _, ServicesEffect.AnswerAgent _, ServicesEffect.Publish _,
                     ServicesEffect.Notify _, ServicesEffect.Say _, ServicesEffect.WriteDump _,
                     ServicesEffect.RecordEvent _,
-                    ServicesEffect.CleanedUp _, ServicesEffect.ListDisks _,
+                    ServicesEffect.CleanedUp _, ServicesEffect.ListDisks _, ServicesEffect.WatchHealth _,
+                    ServicesEffect.UnwatchHealth _,
                     ServicesEffect.End _ -> { /* no core waits for these */ }
         }
     }

@@ -10,6 +10,7 @@ import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.core.tree.HealthCheck;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
 /**
@@ -27,9 +28,14 @@ public record CallLimits(ServiceConfiguration configuration) {
                 .map(node -> ReplicatedServices.instance(service, node)));
         return units.flatMap(unit -> configuration.root(unit).stream()).flatMap(TreeNode::subtree)
                 .filter(use -> use.resource().fullName().equals(call.part()))
-                .flatMap(use -> use.resource().action(use.resource().rule().api().operation(call.action()),
-                        call.depth()).map(action -> action.limit(use.enforceTimeouts())).stream())
+                .flatMap(use -> limit(use, call).stream())
                 .findFirst().map(limit -> new Limit(limit.toMillis(), SETTING)).orElse(Limit.GONE);
+    }
+
+    private static Optional<Duration> limit(TreeNode use, Timed call) {
+        return call.action().equals(HealthCheck.OPERATION) ? use.health().map(HealthCheck::timeout)
+                : use.resource().action(use.resource().rule().api().operation(call.action()), call.depth())
+                        .map(action -> action.limit(use.enforceTimeouts()));
     }
 
     /**

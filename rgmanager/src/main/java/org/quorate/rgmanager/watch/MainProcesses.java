@@ -108,6 +108,20 @@ public final class MainProcesses implements Closeable {
         }
     }
 
+    /** Whether a start that has succeeded has left a program running, as far as that is known. */
+    public boolean hasProgram(RunAgent start) {
+        return start.pidFile().map(MainProcesses::isPath).orElseGet(() -> hasNote(start)
+                || start.tracking() instanceof Tracking.Joined && oldest.apply(start).isPresent());
+    }
+
+    /** The pids that are watched for a service or instance, by the paths of their resources. */
+    public synchronized Map<String, Long> of(ServiceName service) {
+        var pids = new HashMap<String, Long>();
+        entries.forEach((path, entry) -> entry.watch.filter(_ -> entry.event.service().equals(service))
+                .ifPresent(watch -> pids.put(path, watch.pid())));
+        return pids;
+    }
+
     /** It is not made in the name of the instance, whose worker has to hear of the exit. */
     private static boolean isNotification(RunAgent call) {
         return call.operation().equals("notify");

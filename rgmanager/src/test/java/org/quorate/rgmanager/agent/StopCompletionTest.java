@@ -120,8 +120,12 @@ class StopCompletionTest {
     }
 
     private AgentEnded stopWithin(int seconds) throws Exception {
+        return stopWithin(seconds, false);
+    }
+
+    private AgentEnded stopWithin(int seconds, boolean mayHang) throws Exception {
         return run(call("stop").tracked(new Tracking.Ending(Duration.ofSeconds(seconds), true, AgentApi.RGMANAGER,
-                Optional.of(call("status").asProbe()))));
+                Optional.of(call("status").asProbe()), mayHang)));
     }
 
     private void stopsEverything() throws Exception {
@@ -159,6 +163,19 @@ class StopCompletionTest {
         succeed("start");
 
         assertThat(stopWithin(1).exitCode()).isZero();
+
+        assertThat(living()).isEmpty();
+    }
+
+    @Test
+    void aStopThatFailsOnAHungProgramIsRepeatedAfterAKillOnlyWithAHealthCheck() throws Exception {
+        String lives = "grep -qs '^State:.[RS]' /proc/$(cat app.pid)/status";
+        script("deaf; note", "kill $(cat app.pid); ! " + lives, lives);
+        succeed("start");
+        assertThat(stopWithin(90, false).exitCode()).isNotZero();
+        assertThat(living()).isNotEmpty();
+
+        assertThat(stopWithin(90, true).exitCode()).isZero();
 
         assertThat(living()).isEmpty();
     }

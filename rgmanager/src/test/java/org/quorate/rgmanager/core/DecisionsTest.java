@@ -95,10 +95,10 @@ class DecisionsTest {
     void onlyTheLatestOwnerReportsResourceStates() {
         String path = "service:app/script:s";
         pass(10);
-        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "started"));
+        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "started", "none", ""));
         assertThat(explain(2, APP).resources()).isEmpty();
         act(2, ServiceRequest.DISABLE, APP);
-        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "stopped"));
+        assertThat(explain(1, APP).resources()).containsExactly(new Explanation.Resource(path, "stopped", "none", ""));
     }
 
     @Test

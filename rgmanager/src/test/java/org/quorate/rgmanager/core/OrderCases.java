@@ -26,7 +26,7 @@ abstract class OrderCases {
     static final String REPLICATED = """
             <service name="db" instances="all"><db name="pg"/><primary><ip address="10.0.0.1"/></primary></service>""";
 
-    private final boolean central;
+    final boolean central;
     ServiceWorld cluster;
     World world;
     String services;

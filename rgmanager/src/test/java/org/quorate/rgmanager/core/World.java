@@ -42,6 +42,7 @@ public final class World {
     final SimulatedMembership membership;
     final LockService locks;
     final SimulatedDatabases databases;
+    final SimulatedHealth health = new SimulatedHealth(this);
 
     final List<String> story;
     /** The agent calls other than {@link #probes}. */
@@ -235,6 +236,9 @@ public final class World {
             case ServicesEffect.TakeArrival(var vm, long number) -> locks.takeArrival(node, vm, number);
             case ServicesEffect.DropArrival(var vm, _) -> locks.dropArrival(node, vm);
             case ServicesEffect.TryArrival(var vm, long number) -> locks.tryArrival(node, vm, number);
+            case ServicesEffect.WatchHealth order -> health.watch(node, order);
+            case ServicesEffect.UnwatchHealth(var path) -> health.unwatch(node, path);
+            case ServicesEffect.RunTheAgent run when run.agent().isHealthCheck() -> health.call(node, run);
             case ServicesEffect.RunTheAgent run when run.agent().type().endsWith("db") -> databases.run(node, run);
             case ServicesEffect.RunTheAgent run -> agents.run(node, run);
             case ServicesEffect.EndTheAgent(var service) -> {

@@ -67,8 +67,11 @@ class LastReleaseTest {
         """)
     void anOrderTravelsAsAKindThatOlderManagersKnow(String form, OrderCall.Kind kind, String resource, long number)
             throws Exception {
-        assertForm(form, new GroupMessage.Ask(2, 7, 9, ServiceRequest.STATUS_INQUIRY, WEB, 0, RequestPurpose.PLAIN,
-                false, "why", List.of(), List.of(new OrderCall(kind, resource, number))));
+        var ask = new GroupMessage.Ask(2, 7, 9, ServiceRequest.STATUS_INQUIRY, WEB, 0, RequestPurpose.PLAIN,
+                false, "why", List.of(), List.of(new OrderCall(kind, resource, number)));
+
+        assertForm(form + "-with-text", ask);
+        assertThat(FORMS.unpack(HexFormat.of().parseHex(hexOf(form)))).isEqualTo(ask);
     }
 
     @ParameterizedTest(name = "{0}")

@@ -174,6 +174,11 @@ final class ScenarioOptions {
         select(given, SoftDrainScenario::of);
     }
 
+    @Option(names = "--health", description = "Health checks fail on some nodes or on all, during all faults.")
+    void health(boolean given) {
+        select(given, HealthScenario::of);
+    }
+
     @Option(names = "--moves", description = "Planned moves to nodes that lack something, with a fault at any step.")
     void moves(boolean given) {
         select(given, MovesScenario::of);

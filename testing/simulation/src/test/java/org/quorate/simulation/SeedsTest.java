@@ -42,6 +42,7 @@ class SeedsTest {
             new Seeds("namesakes and lying scripts", 80, NamesakesScenario::of),
             new Seeds("stops that return early", 40, Scenario::sloppy),
             new Seeds("a soft drain", 40, SoftDrainScenario::of),
+            new Seeds("failing health checks", 24, HealthScenario::of),
             new Seeds("planned moves", 200, MovesScenario::of),
             new Seeds("cluster file systems", 100, FileSystemsScenario::of),
             new Seeds("redundancy alone", 8, RedundancyScenario::alone));

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import org.quorate.agents.OcfName;
 import org.quorate.config.Secrets;
 import org.quorate.config.edit.Outline;
+import org.quorate.config.resource.HealthTarget;
 import org.quorate.config.schema.ElementRule;
 import org.quorate.config.schema.Schema;
 import org.quorate.config.schema.ValueType;
@@ -59,7 +60,8 @@ final class ConfigOutline {
     }
 
     private static boolean isPublic(Element element, Optional<ElementRule> rule, String attribute) {
-        if (NAMES.contains(attribute) || Schema.ofAnyResource(attribute).isPresent()
+        if (NAMES.contains(attribute)
+                || Schema.ofAnyResource(attribute).isPresent() && !attribute.equals(HealthTarget.ATTRIBUTE)
                 || element.name().equals(OcfName.ELEMENT) && List.of("provider", "type").contains(attribute)) {
             return true;
         }

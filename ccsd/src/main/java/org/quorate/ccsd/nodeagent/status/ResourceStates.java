@@ -18,6 +18,7 @@ import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.redaction.Withheld;
 import org.quorate.system.Paths;
 import org.quorate.wire.RefusedException;
 
@@ -56,9 +57,9 @@ public final class ResourceStates {
         return new MemberReply.Resources(units.values().stream().flatMap(List::stream).toList());
     }
 
-    /** As {@link #all}, but however often it is called, the members get a rest between two rounds. */
+    /** As {@link #all} for any user. However often it is called, the members get a rest between two rounds. */
     public MemberReply.Resources shared(List<String> members) {
-        return shared.recent(() -> all(members));
+        return shared.recent(() -> new MemberReply.Resources(all(members).all().stream().map(Withheld::from).toList()));
     }
 
     private static Map<List<String>, List<ResourceFact>> byUnit(Stream<ResourceFact> resources) {

@@ -42,8 +42,16 @@ public record Explanation(ServiceRecord record, boolean ready, boolean locked, P
      * @param path  types and names from the service down, such as {@code service:web/fs:data}
      * @param state {@code started}, {@code stopped}, {@code failed}, or {@code disabled} if it is not critical and
      *              was given up
+     * @param health {@code passes}, {@code wavers} or {@code fails} by its health check; {@code none} if none runs
+     * @param answer the last of that check; else empty
      */
-    public record Resource(String path, String state) {}
+    public record Resource(String path, String state, String health, String answer) {
+        /** Release 0.6.0 sends neither of the last two. */
+        public Resource {
+            health = health == null ? ResourceFact.Health.NONE.text() : health;
+            answer = answer == null ? "" : answer;
+        }
+    }
 
     /**
      * How a node suits a service now.

@@ -4,10 +4,11 @@ import java.util.List;
 
 /** The standing orders that no service record shows, and what pauses have left undone. Nodes are given by their ids. */
 public record OrderFacts(List<PausedResource> pausedResources, List<Ban> bans, List<PendingUpdate> pendingUpdates,
-        List<Abandoned> abandoned, List<Reserved> reserved) {
+        List<Abandoned> abandoned, List<Reserved> reserved, List<PauseNote> notes) {
 
     /** There are none, or rgmanager does not tell. */
-    public static final OrderFacts NONE = new OrderFacts(List.of(), List.of(), List.of(), List.of(), List.of());
+    public static final OrderFacts NONE = new OrderFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
+            List.of());
 
     public OrderFacts {
         pausedResources = List.copyOf(pausedResources);
@@ -15,7 +16,16 @@ public record OrderFacts(List<PausedResource> pausedResources, List<Ban> bans, L
         pendingUpdates = List.copyOf(pendingUpdates);
         abandoned = List.copyOf(abandoned);
         reserved = List.copyOf(reserved);
+        notes = notes == null ? List.of() : List.copyOf(notes);
     }
+
+    /**
+     * The reason and the end of a pause.
+     *
+     * @param path  as in {@link PausedResource}; empty for the whole service
+     * @param until in seconds since 1970; 0 for no end
+     */
+    public record PauseNote(ServiceName service, String path, long until, String reason) {}
 
     /** A resource that is not checked, with its path below the service. */
     public record PausedResource(ServiceName service, String path) {}

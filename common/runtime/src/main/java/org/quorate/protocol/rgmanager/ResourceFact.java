@@ -10,9 +10,31 @@ import java.util.Locale;
  * @param name   the last part of that
  * @param depth  the number of resources that it is nested in
  * @param paused whether an order has ended its checks
+ * @param answer the last of its health check; it may quote a program, and is empty if there is none
  */
 public record ResourceFact(ServiceName service, String node, String path, String name, int depth, State state,
-        boolean paused) {
+        boolean paused, Health health, String answer) {
+    /** Release 0.6.0 sends neither of the last two. */
+    public ResourceFact {
+        health = health == null ? Health.NONE : health;
+        answer = answer == null ? "" : answer;
+    }
+
+    /** The state of its health check. */
+    public enum Health {
+        /** It has no check, or the check does not run. */
+        NONE,
+        PASSES,
+        /** The last attempts have failed, but do not count as a failure yet. */
+        WAVERS,
+        FAILS;
+
+        /** As in the status, such as {@code passes}. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /** The result of the latest start, stop or check. */
     public enum State {
         STARTED,

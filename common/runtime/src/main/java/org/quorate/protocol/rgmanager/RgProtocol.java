@@ -44,7 +44,9 @@ public final class RgProtocol {
                     .with(0xC010, ServiceOrder.RunChecks.class)
                     .with(0xC011, ServiceOrder.Overrule.class)
                     .with(0xC012, ServiceOrder.AcceptDisk.class)
-                    .with(0xC013, ServiceOrder.EndCopy.class),
+                    .with(0xC013, ServiceOrder.EndCopy.class)
+                    .with(0xC014, ServiceOrder.Reload.class)
+                    .with(0xC015, ServiceOrder.NotePause.class),
             new Messages<RgReply>()
                     .with(1, RgReply.Services.class)
                     .with(2, RgReply.Managers.class)

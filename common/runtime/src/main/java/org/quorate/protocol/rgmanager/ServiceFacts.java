@@ -27,7 +27,8 @@ import org.quorate.config.postgres.Holdings;
  */
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
         List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
-        List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk, List<Lack> lacks) {
+        List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk, List<Lack> lacks,
+        List<Unhealthy> unhealthy) {
     /** Nothing is known. */
     public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
             List.of(), OrderFacts.NONE, List.of(), List.of(), List.of());
@@ -46,14 +47,19 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         breaches = breaches == null ? List.of() : List.copyOf(breaches);
         walk = walk == null ? List.of() : List.copyOf(walk);
         lacks = lacks == null ? List.of() : List.copyOf(lacks);
+        unhealthy = unhealthy == null ? List.of() : List.copyOf(unhealthy);
     }
 
-    /** The facts of a cluster in which no node lacks anything. */
+    /** The facts of a cluster in which no node lacks anything, and no health check fails. */
     public ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits, List<ServiceName> tied,
             List<Integer> handsOff, List<Finding> findings, OrderFacts orders, List<Sighting> sightings,
             List<Breach> breaches, List<WalkNote> walk) {
-        this(replicas, failures, waits, tied, handsOff, findings, orders, sightings, breaches, walk, List.of());
+        this(replicas, failures, waits, tied, handsOff, findings, orders, sightings, breaches, walk, List.of(),
+                List.of());
     }
+
+    /** A resource is left running on a node although its health check fails. */
+    public record Unhealthy(ServiceName service, int node, String resource) {}
 
     /** A node's last test has found that it lacks something for a service. */
     public record Lack(ServiceName service, int node) {}
@@ -136,6 +142,11 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
                     .filter(one -> EnumSet.of(GIVE_UP, FAILURE, PART_FAILURE).contains(one.kind()))
                     .map(one -> new PastFailure(record.name(), givenUp, one.when(),
                             givenUp ? one.why() : one.shown().line()));
+        }
+
+        /** The cause without the decision that stands before it, if the service runs. */
+        public String reason() {
+            return givenUp ? cause : cause.replaceFirst("^[^:]*(: |$)", "");
         }
     }
 

@@ -89,6 +89,36 @@ public sealed interface ServiceOrder extends RgRequest, Asks<RgReply.Ended> {
     }
 
     /**
+     * Has the running resources of a service and of its instances read their files again, without a stop.
+     *
+     * @param resource empty for all units and scripts
+     */
+    record Reload(ServiceName service, String resource) implements ServiceOrder {
+        public Reload {
+            Objects.requireNonNull(service, "service");
+            Objects.requireNonNull(resource, "resource");
+        }
+    }
+
+    /**
+     * Gives the present pause of a service or resource a reason and an end, in place of earlier ones.
+     *
+     * @param resource empty for the pause of the whole service
+     * @param seconds  after which the pause ends by itself, at most {@link Ban#LONGEST_SECONDS}; 0 for no end
+     * @param reason   one line of at most {@link #LONGEST_REASON} characters, which any user can read
+     */
+    record NotePause(ServiceName service, String resource, long seconds, String reason) implements ServiceOrder {
+        /** In characters. */
+        public static final int LONGEST_REASON = 200;
+
+        public NotePause {
+            Objects.requireNonNull(service, "service");
+            Objects.requireNonNull(resource, "resource");
+            Objects.requireNonNull(reason, "reason");
+        }
+    }
+
+    /**
      * Ends or resumes the checks of one resource, and of those that are nested in it. An unmanaged resource still
      * stops and starts with its service.
      */

@@ -10,8 +10,9 @@ import org.quorate.protocol.rgmanager.ServiceOrder;
  * @param resource a path in the service's tree; empty if the kind has none
  * @param number   as the kind says
  * @param change   narrows a {@code CHECK_SETTLED} to one change; at most one
+ * @param text     as the kind says; else empty
  */
-public record OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change) {
+public record OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change, String text) {
     public static final OrderCall APPLY_UPDATES = new OrderCall(Kind.APPLY_UPDATES, 0);
     public static final OrderCall RUN_CHECKS = new OrderCall(Kind.RUN_CHECKS, 0);
     public static final OrderCall FLUSH = new OrderCall(Kind.FLUSH, 0);
@@ -44,11 +45,21 @@ public record OrderCall(Kind kind, String resource, long number, List<ServiceOrd
         /** The answer shows that all earlier messages were delivered. The steward then stores what is new. */
         FLUSH,
         /** The member that is asked stops its stray copy of the service. */
-        END_COPY
+        END_COPY,
+        /** The member that is asked reloads what the text names, or else all units and scripts. */
+        RELOAD,
+        /** The text is the reason of a pause, and the number is its end in seconds since 1970; 0 for none. */
+        NOTE_PAUSE
     }
 
     public OrderCall {
         change = change == null ? List.of() : List.copyOf(change);
+        text = text == null ? "" : text;
+    }
+
+    /** An order without a text. */
+    public OrderCall(Kind kind, String resource, long number, List<ServiceOrder.CheckChange> change) {
+        this(kind, resource, number, change, "");
     }
 
     /** An order that is about no change. */

@@ -16,6 +16,7 @@ public final class AttributeNames {
     private static final String OWN = "#";
     private static final String RUNS_BY = OWN + "runs-by-";
     private static final String LACK = OWN + "lack-";
+    private static final String UNHEALTHY = OWN + "unhealthy-";
     private static final String IDENTITY = OWN + "identity-";
 
     private AttributeNames() {}
@@ -43,6 +44,16 @@ public final class AttributeNames {
     /** The service that an attribute of {@link #lack} is about. */
     public static Optional<ServiceName> lackingService(String name) {
         return name.startsWith(LACK) ? Optional.of(new ServiceName(name.substring(LACK.length()))) : Optional.empty();
+    }
+
+    /** A value of the whole cluster: the resource at this path is left running although its health check fails. */
+    public static String unhealthy(String path) {
+        return UNHEALTHY + path;
+    }
+
+    /** The path of the resource that an attribute of {@link #unhealthy} is about. */
+    public static Optional<String> unhealthyResource(String name) {
+        return name.startsWith(UNHEALTHY) ? Optional.of(name.substring(UNHEALTHY.length())) : Optional.empty();
     }
 
     /** Set while the node's instance is promoted although the node is not the primary. */

@@ -17,6 +17,7 @@ public final class OrderNames {
     private static final String UNMANAGED = ORDER + "unmanaged-";
     private static final String HANDS_OFF = ORDER + "hands-off-";
     private static final String LASTS = ORDER + "lasts-";
+    private static final String NOTE = ORDER + "note-";
 
     private OrderNames() {}
 
@@ -80,9 +81,20 @@ public final class OrderNames {
         return name.startsWith(LASTS) ? Optional.of(ORDER + name.substring(LASTS.length())) : Optional.empty();
     }
 
+    /** The {@link PauseNote} of an order of {@link #frozen} or {@link #unmanaged}. */
+    public static String note(String pause) {
+        return NOTE + pause.substring(ORDER.length());
+    }
+
+    /** The pause that an order of {@link #note} is about. */
+    public static Optional<String> notedBy(String name) {
+        return name.startsWith(NOTE) ? Optional.of(ORDER + name.substring(NOTE.length())) : Optional.empty();
+    }
+
     /** The name that an order about one service would have for another; empty if it is not about the first. */
     public static Optional<String> renamed(String name, ServiceName from, ServiceName to) {
         return markedBy(name).flatMap(order -> renamed(order, from, to)).map(OrderNames::lasts)
+                .or(() -> notedBy(name).flatMap(pause -> renamed(pause, from, to)).map(OrderNames::note))
                 .or(() -> serviceOf(name).filter(from::equals)
                         .map(_ -> name.startsWith(ENABLED) ? enabled(to) : frozen(to)))
                 .or(() -> Ban.of(name).filter(ban -> ban.service().equals(from))

@@ -2,6 +2,8 @@ package org.quorate.rgmanager.core.attribute;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Stream;
 import org.quorate.config.xml.LeadingNumber;
@@ -51,7 +53,7 @@ public final class OrderView {
     /** Only the orders that RHCS has need a mark, since they end there. */
     private boolean lasts(String name) {
         return OrderNames.Ban.of(name).isPresent() || OrderNames.resourceOf(name).isPresent()
-                || OrderNames.markedBy(name).isPresent()
+                || OrderNames.markedBy(name).isPresent() || OrderNames.notedBy(name).isPresent()
                 || table.value(0, OrderNames.lasts(name), true).equals(table.value(0, name, true));
     }
 
@@ -64,6 +66,16 @@ public final class OrderView {
     public Optional<String> value(String name) {
         return table.value(0, name, false).or(() -> table.value(0, name, true).filter(_ -> !hasLapsed(name)))
                 .filter(value -> !value.isEmpty() && !hasEnded(name, value));
+    }
+
+    /** The notes of the pauses that are in force, by the name of each pause. */
+    public SortedMap<String, PauseNote> pauseNotes() {
+        var notes = new TreeMap<String, PauseNote>();
+        all().forEach(order -> OrderNames.notedBy(order.name())
+                .filter(pause -> value(pause).equals(Optional.of(OrderNames.YES)))
+                .ifPresent(pause -> value(order.name()).flatMap(PauseNote::parse)
+                        .ifPresent(note -> notes.put(pause, note))));
+        return notes;
     }
 
     public long time() {

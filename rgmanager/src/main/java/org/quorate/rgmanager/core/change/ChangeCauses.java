@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.tree.Mark;
 import org.quorate.rgmanager.core.tree.Resource;
@@ -17,6 +18,8 @@ import org.quorate.rgmanager.core.tree.TreeNode;
 public final class ChangeCauses {
     private final ResourceConfiguration old;
     private final ResourceConfiguration now;
+    /** The resources that the new configuration keeps stopped; never changed. */
+    private final List<StoppedResource> stopped;
     /** Why a resource of the old tree stops, by path; fixed after construction. */
     private final SortedMap<String, String> ofOld = new TreeMap<>();
     /** Why a resource of the new tree starts or is reconfigured, by path; fixed after construction. */
@@ -27,11 +30,12 @@ public final class ChangeCauses {
         var old = running.again();
         var now = next.again();
         Delta.mark(old.resources(), now.resources());
-        return new ChangeCauses(old.resources(), now.resources());
+        return new ChangeCauses(old.resources(), now.resources(), next.stoppedResources());
     }
 
-    private ChangeCauses(ResourceConfiguration old, ResourceConfiguration now) {
+    private ChangeCauses(ResourceConfiguration old, ResourceConfiguration now, List<StoppedResource> stopped) {
         this.old = old;
+        this.stopped = stopped;
         this.now = now;
         old.tree().roots().forEach(root -> read(root, Mark.NEEDSTOP, ofOld));
         now.tree().roots().forEach(root -> read(root, Mark.NEEDSTART, ofNew));
@@ -61,6 +65,10 @@ public final class ChangeCauses {
     }
 
     private String ofStop(TreeNode node) {
+        if (stopped.stream().anyMatch(one -> node.path().startsWith(one.service() + "/")
+                && node.resource().fullName().equals(one.type() + ":" + one.name()))) {
+            return "it is to stay stopped";
+        }
         var partner = now.resources().find(node.resource().type(), node.resource().name());
         if (partner.isEmpty()) {
             return nameless(node.resource()) ? "resources of this type have no name to"

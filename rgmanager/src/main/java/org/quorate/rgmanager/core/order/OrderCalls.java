@@ -14,6 +14,7 @@ import org.quorate.rgmanager.core.agreement.OrderCall;
 import org.quorate.rgmanager.core.agreement.OrderCall.Kind;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
 import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.PauseNote;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.policy.StartRule;
@@ -69,6 +70,8 @@ public final class OrderCalls {
         }
         if (call.kind() == Kind.RESTART) {
             workers.of(ask.service()).accept(Job.ofResource(call.resource(), new Job.Origin.Peer(key), ask.why()));
+        } else if (call.kind() == Kind.RELOAD) {
+            workers.of(ask.service()).accept(Job.ofReload(call.text(), new Job.Origin.Peer(key), ask.why()));
         } else if (call.kind() == Kind.END_COPY) {
             endCopy(key, ask);
         } else if (call.kind() == Kind.RUN_CHECKS) {
@@ -124,12 +127,18 @@ public final class OrderCalls {
             case OVERRULE -> sightings.overrule(service, node);
             case UNMANAGE, MANAGE -> {
                 orders.set(OrderNames.unmanaged(call.resource()), call.kind() == Kind.MANAGE ? "" : OrderNames.YES);
+                orders.dropNote(OrderNames.unmanaged(call.resource()));
                 context.changes().touch(service);
+                workers.find(service).ifPresent(Worker::lookAtLock);
             }
+            case NOTE_PAUSE -> orders.set(OrderNames.note(call.resource().isEmpty() ? OrderNames.frozen(service)
+                    : OrderNames.unmanaged(call.resource())), new PauseNote(call.number(), call.text()).text());
             case HANDS_OFF -> setHandsOff(node, OrderNames.YES);
             case HANDS_ON -> setHandsOff(node, "");
             case RELEASE -> setHandsOff(node, OrderNames.NO);
-            case RESTART, CHECK_SETTLED, RUN_CHECKS, APPLY_UPDATES, END_COPY -> { /* they change no shared state */ }
+            case RESTART, RELOAD, CHECK_SETTLED, RUN_CHECKS, APPLY_UPDATES, END_COPY -> {
+                // They change no shared state.
+            }
         }
     }
 
@@ -177,9 +186,9 @@ public final class OrderCalls {
             case OVERRULE -> done(ask, "overrule the finding on " + node, "");
             case UNMANAGE -> done(ask, Phrase.TO_UNMANAGE.mark() + " " + call.resource(), "");
             case MANAGE -> done(ask, Phrase.TO_MANAGE.mark() + " " + call.resource(), "");
-            case END_BANS, FLUSH, HANDS_OFF, HANDS_ON, RELEASE -> new Answer(ServiceResult.SUCCESS, 0, "");
+            case END_BANS, FLUSH, HANDS_OFF, HANDS_ON, RELEASE, NOTE_PAUSE -> new Answer(ServiceResult.SUCCESS, 0, "");
             case CHECK_SETTLED -> settling.verdict(call);
-            case RESTART, RUN_CHECKS, APPLY_UPDATES, END_COPY ->
+            case RESTART, RELOAD, RUN_CHECKS, APPLY_UPDATES, END_COPY ->
                     throw new AssertionError(call.kind() + " has its own answer");
         };
     }

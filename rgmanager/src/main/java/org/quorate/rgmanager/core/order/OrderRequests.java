@@ -3,6 +3,7 @@ package org.quorate.rgmanager.core.order;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.protocol.cman.Epoch;
@@ -101,13 +102,20 @@ public final class OrderRequests {
             case ServiceOrder.Ban ban -> ban(client, ban);
             case ServiceOrder.LiftBan(var service, int node) -> send(client, service, node, Kind.LIFT_BAN);
             case ServiceOrder.ResetFailures(var service) -> send(client, service, 0, Kind.RESET_FAILURES);
+            case ServiceOrder.EndCopy _, ServiceOrder.Reload _, ServiceOrder.NotePause _
+                    when context.members().installed().release() < Epoch.THIS_RELEASE ->
+                    refuse(client, ServiceResult.INVALID, "a member runs an older release");
+            case ServiceOrder.Reload reload -> new Reloads(context, peerCalls, reload, answer -> end(client, answer))
+                    .begin();
+            case ServiceOrder.NotePause note -> notePause(client, note);
             case ServiceOrder.Overrule(var service, int node) -> overrule(client, service, node);
             case ServiceOrder.EndCopy(var service, int node) -> endCopy(client, service, node);
             case ServiceOrder.AcceptDisk(var service, var name) -> acceptDisk(client, service, name);
             case ServiceOrder.RestartResource(var service, var name) ->
-                    forResource(client, service, name, Kind.RESTART);
+                    forResource(client, service, name, path -> new OrderCall(Kind.RESTART, path, 0));
             case ServiceOrder.SetManaged(var service, var name, boolean managed) ->
-                    forResource(client, service, name, managed ? Kind.MANAGE : Kind.UNMANAGE);
+                    forResource(client, service, name, path -> new OrderCall(managed ? Kind.MANAGE : Kind.UNMANAGE,
+                            path, 0));
             case ServiceOrder.HandsOff(int node) -> forNode(client, node, Kind.HANDS_OFF);
             case ServiceOrder.HandsOn(int node, boolean isOff) ->
                     forNode(client, node, isOff ? Kind.RELEASE : Kind.HANDS_ON);
@@ -149,6 +157,19 @@ public final class OrderRequests {
         }
     }
 
+    private void notePause(long client, ServiceOrder.NotePause note) {
+        Function<String, OrderCall> call = path -> new OrderCall(Kind.NOTE_PAUSE, path,
+                note.seconds() == 0 ? 0 : context.wallSeconds() + note.seconds(), List.of(), note.reason());
+        if (note.seconds() < 0 || note.seconds() > ServiceOrder.Ban.LONGEST_SECONDS
+                || note.reason().length() > ServiceOrder.NotePause.LONGEST_REASON) {
+            refuse(client, ServiceResult.INVALID, "the pause is too long, or its reason is");
+        } else if (note.resource().isEmpty()) {
+            send(client, note.service(), 0, call.apply(""));
+        } else {
+            forResource(client, note.service(), note.resource(), call);
+        }
+    }
+
     private void overrule(long client, ServiceName service, int node) {
         if (!context.isConfigured(node)) {
             refuse(client, ServiceResult.NO_NODE, "name a node of cluster.conf");
@@ -163,8 +184,6 @@ public final class OrderRequests {
     private void endCopy(long client, ServiceName service, int node) {
         if (!isDeclared(service) || !context.isOnline(node)) {
             refuse(client, ServiceResult.INVALID, "name a service, and a node on which rgmanager runs");
-        } else if (context.members().installed().release() < Epoch.THIS_RELEASE) {
-            refuse(client, ServiceResult.INVALID, "a member runs an older release");
         } else {
             peerCalls.order(node, service, node, new OrderCall(Kind.END_COPY, 0), DecisionKind.BY_COMMAND + " on "
                     + context.nameOf(context.self()), answer -> end(client, answer));
@@ -215,14 +234,14 @@ public final class OrderRequests {
         }
     }
 
-    private void forResource(long client, ServiceName service, String name, Kind kind) {
+    private void forResource(long client, ServiceName service, String name, Function<String, OrderCall> call) {
         // Only plans operate the resources of instances.
         var all = context.configuration().root(service).stream().flatMap(root -> root.subtree().skip(1))
                 .filter(use -> use.subtree().allMatch(one -> one.role() == Role.PLAIN)).toList();
         var found = all.stream().filter(use -> name.equals(use.resource().name())
                 || name.equals(use.resource().fullName()) || name.equals(use.path())).map(TreeNode::path).toList();
         if (found.size() == 1 || !isDeclared(service)) {
-            send(client, service, 0, new OrderCall(kind, String.join("", found), 0));
+            send(client, service, 0, call.apply(String.join("", found)));
         } else if (!found.isEmpty()) {
             refuse(client, ServiceResult.INVALID, name + " is ambiguous; write " + String.join(" or ", found));
         } else if (context.isUnit(service)) {
@@ -249,8 +268,8 @@ public final class OrderRequests {
         } else if (node != 0 && !context.isConfigured(node)) {
             refuse(client, ServiceResult.NO_NODE, "cluster.conf has no node " + node);
         } else {
-            peerCalls.order(answerer(service), service, node, call, DecisionKind.BY_COMMAND + " on "
-                    + context.nameOf(context.self()), answer -> answered(client, service, node, call, answer));
+            peerCalls.order(answerer(service), service, node, call, router.origin(client),
+                    answer -> answered(client, service, node, call, answer));
         }
     }
 

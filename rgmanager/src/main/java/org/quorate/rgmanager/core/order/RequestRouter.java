@@ -291,7 +291,7 @@ public final class RequestRouter {
             reply(client, act, new Answer(ServiceResult.TRY_AGAIN, 0, "there is no event master at this moment"));
             return;
         }
-        peerCalls.askMaster(master, act, asked(act.request()), answer -> {
+        peerCalls.askMaster(master, act, asked(client, act.request()), answer -> {
             if (decider(act.service()) != master && timesLeft > 1) {
                 askMaster(client, act, timesLeft - 1);
             } else {
@@ -319,7 +319,7 @@ public final class RequestRouter {
                             && context.score(act.service(), context.self(), context.online()) != Score.BEST);
             var purpose = elsewhere ? RequestPurpose.DOMAIN_CHOOSES : RequestPurpose.of(act);
             workers.of(act.service()).accept(new Job(act.request(), act.target(), purpose,
-                    new Job.Origin.Client(client), asked(act.request())));
+                    new Job.Origin.Client(client), asked(client, act.request())));
         }
     }
 
@@ -358,8 +358,14 @@ public final class RequestRouter {
                 && (record.owner() != 0 || record.is(FAILED));
     }
 
-    private String asked(ServiceRequest request) {
-        return ServicePhrases.verb(request) + " " + DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
+    private String asked(long client, ServiceRequest request) {
+        return ServicePhrases.verb(request) + " " + origin(client);
+    }
+
+    /** Who has asked, for a decision. A negative client is {@link PauseEnds}. */
+    String origin(long client) {
+        return client < 0 ? "at the end of the pause"
+                : DecisionKind.BY_COMMAND + " on " + context.nameOf(context.self());
     }
 
     String unknown(ServiceName service) {
@@ -373,7 +379,7 @@ public final class RequestRouter {
 
     private void forward(long client, int member, RgRequest.Act act, int timesLeft) {
         peerCalls.ask(member, act.request(), act.service(), act.target(), RequestPurpose.of(act),
-                asked(act.request()), answer -> {
+                asked(client, act.request()), answer -> {
             int holder = context.record(act.service()).holder();
             if (answer.result() == ServiceResult.NOT_HERE && timesLeft > 1 && context.isOnline(holder)) {
                 forward(client, holder, act, timesLeft - 1);

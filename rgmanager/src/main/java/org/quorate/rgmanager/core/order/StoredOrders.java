@@ -70,7 +70,13 @@ public final class StoredOrders {
         }
         if (record.frozen() != before.frozen() && context.handsOffFor(service).isEmpty()) {
             give(OrderNames.frozen(service), record.frozen());
+            dropNote(OrderNames.frozen(service));
         }
+    }
+
+    /** A pause begins or ends, and the reason and the end of an earlier one must not pass to it. */
+    void dropNote(String pause) {
+        table.orders().value(OrderNames.note(pause)).ifPresent(_ -> give(OrderNames.note(pause), ""));
     }
 
     /** Gives an order. All members do so at the same point. */
@@ -147,8 +153,13 @@ public final class StoredOrders {
         table.orders().all().stream().map(NodeAttribute::name).filter(name -> table.orders().value(name).isPresent())
                 .filter(name -> appliesTo(name, old) && !appliesTo(name, context.configuration())).toList()
                 .forEach(name -> {
-                    OrderNames.resourceOf(name).flatMap(path -> newPlace(path, old))
-                            .ifPresent(path -> set(OrderNames.unmanaged(path), OrderNames.YES));
+                    OrderNames.resourceOf(name).flatMap(path -> newPlace(path, old)).map(OrderNames::unmanaged)
+                            .ifPresent(moved -> {
+                                set(moved, OrderNames.YES);
+                                table.orders().value(OrderNames.note(name))
+                                        .ifPresent(note -> set(OrderNames.note(moved), note));
+                            });
+                    dropNote(name);
                     set(name, "");
                 });
     }

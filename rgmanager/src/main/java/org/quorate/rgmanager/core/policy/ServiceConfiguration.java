@@ -18,6 +18,7 @@ import org.quorate.config.NodeConfig;
 import org.quorate.config.WatchdogConfig;
 import org.quorate.config.fence.FenceDevice;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.config.xml.LeadingNumber;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
@@ -60,6 +61,8 @@ public final class ServiceConfiguration {
     private final Map<String, SortedSet<Part>> partsOfNodes = new LinkedHashMap<>();
     /** By the path of a tree's node, its disk if it has one; fixed after construction. */
     private final Map<String, Disk> disks = new LinkedHashMap<>();
+    /** The resources with a health check, of the services that have any; fixed after construction. */
+    private final Map<ServiceName, List<TreeNode>> healthChecked = new LinkedHashMap<>();
     /** The first service that has each of those; fixed after construction. */
     private final Map<Part, ServiceName> diskUsers = new LinkedHashMap<>();
     /** The position of each service in {@link #services}; fixed after construction. */
@@ -120,6 +123,8 @@ public final class ServiceConfiguration {
             disks.put(disk.use().path(), disk);
             diskUsers.putIfAbsent(disk.part(), name);
         });
+        root.subtree().filter(use -> use.health().isPresent())
+                .forEach(use -> healthChecked.computeIfAbsent(name, _ -> new ArrayList<>()).add(use));
         parts.put(name, Collections.unmodifiableSortedSet(all));
     }
 
@@ -265,6 +270,16 @@ public final class ServiceConfiguration {
     /** The root of a service's tree. */
     public Optional<TreeNode> root(ServiceName service) {
         return Optional.ofNullable(roots.get(service));
+    }
+
+    /** The resources that cluster.conf keeps stopped, and that the trees therefore lack. */
+    public List<StoppedResource> stoppedResources() {
+        return StoppedResource.allOf(cluster.root());
+    }
+
+    /** The resources of a service or instance that have a health check. */
+    public List<TreeNode> healthChecked(ServiceName service) {
+        return Collections.unmodifiableList(healthChecked.getOrDefault(service, List.of()));
     }
 
     /** The parts that a service occupies on the machine that runs it; empty if there is no such service. */

@@ -55,7 +55,8 @@ public final class Explanations {
     private List<Explanation.Resource> resources() {
         return context.configuration().root(service).filter(_ -> latestOwner() == context.self()).stream()
                 .flatMap(Explanations::descendants)
-                .map(use -> new Explanation.Resource(use.path(), use.state().name().toLowerCase(Locale.ROOT))).toList();
+                .map(use -> new Explanation.Resource(use.path(), use.state().name().toLowerCase(Locale.ROOT),
+                        context.health().state(service, use).text(), context.health().answer(service, use))).toList();
     }
 
     private static Stream<TreeNode> descendants(TreeNode parent) {

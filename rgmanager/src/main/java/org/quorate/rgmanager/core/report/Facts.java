@@ -74,7 +74,14 @@ public final class Facts {
                 context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
                         .filter(walk -> !walk.has(context.attribute(0, WalkNote.ENDED).orElse("")))
                         .map(this::withDriver).stream()
-                        .toList(), lacks());
+                        .toList(), lacks(), unhealthy());
+    }
+
+    private List<ServiceFacts.Unhealthy> unhealthy() {
+        return context.services().stream().map(context::record).filter(record -> record.is(ServiceState.STARTED))
+                .flatMap(record -> context.health().alarms().raised(record.name()).map(use ->
+                        new ServiceFacts.Unhealthy(context.configuration().replicated().serviceOf(record.name()),
+                                record.owner(), use.resource().fullName()))).toList();
     }
 
     private List<ServiceFacts.Lack> lacks() {

@@ -39,7 +39,8 @@ public record ResourceFacts(CoreContext context, Workers workers) {
                 .map(use -> new ResourceFact(service, holder == 0 ? "" : context.nameOf(holder),
                         use.path().substring(root.path().length() + 1), use.resource().fullName(), depth(use) - 1,
                         holder == 0 ? State.STOPPED : holder == context.self() ? state(use) : State.UNKNOWN,
-                        context.isUnmanaged(use.path()))));
+                        context.isUnmanaged(use.path()), context.health().state(unit, use),
+                        context.health().answer(unit, use))));
     }
 
     private static int depth(TreeNode use) {

@@ -10,6 +10,7 @@ import org.quorate.rgmanager.core.agreement.VersionedRecord;
 import org.quorate.rgmanager.core.attribute.AttributeNames;
 import org.quorate.rgmanager.core.attribute.NodeAttribute;
 import org.quorate.rgmanager.core.attribute.OrderNames;
+import org.quorate.rgmanager.core.attribute.PauseNote;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
 
@@ -25,7 +26,15 @@ record StandingOrders(CoreContext context) {
                 orders.stream().flatMap(this::ban).toList(), held.stream().flatMap(this::pending).distinct().toList(),
                 held.stream().filter(this::isAbandoned).map(record -> new OrderFacts.Abandoned(
                         ReplicatedServices.withoutNode(record.name(), record.holder()), record)).toList(),
-                context.attributes().reservations().nodes().stream().flatMap(this::reserved).toList());
+                context.attributes().reservations().nodes().stream().flatMap(this::reserved).toList(),
+                context.attributes().orders().pauseNotes().entrySet().stream()
+                        .flatMap(one -> note(one.getKey(), one.getValue())).toList());
+    }
+
+    private Stream<OrderFacts.PauseNote> note(String pause, PauseNote note) {
+        return Stream.concat(pausedResource(pause), OrderNames.serviceOf(pause).stream()
+                        .map(service -> new OrderFacts.PausedResource(service, "")))
+                .map(one -> new OrderFacts.PauseNote(one.service(), one.path(), note.until(), note.reason()));
     }
 
     private Stream<OrderFacts.PausedResource> pausedResource(String order) {

@@ -75,7 +75,8 @@ final class Checking {
     private RequestStep judge(RequestStep.Outcome checked) {
         var status = checked.result();
         if (status.failure()) {
-            Supplier<RequestStep> failed = () -> fail("its check failed: " + checked.why());
+            Supplier<RequestStep> failed = () -> fail(checked.why().isEmpty()
+                    ? "its check failed: a resource did not start again" : "its check failed: " + checked.why());
             // Nothing is moved by finding it, so nobody is told a new owner.
             return context.policy().migratable() ? InstanceLookup.of(context).look(
                     found -> new Answer(found.result(), 0, found.why()), failed) : failed.get();

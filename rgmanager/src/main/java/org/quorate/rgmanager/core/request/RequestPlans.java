@@ -99,6 +99,13 @@ public final class RequestPlans {
                 .orElseGet(() -> new RestartingResource(context).restart(running, path));
     }
 
+    /** The first step of a reload of the resource of this name, or of all units and scripts. */
+    public RequestStep reload(ServiceName service, Optional<TreeNode> running, String name) {
+        var context = new ServiceContext(service, cluster);
+        return unlessRunningHere(context).<RequestStep>map(refusal -> refusal)
+                .orElseGet(() -> new Reloading(context).reload(running, name));
+    }
+
     private RequestStep start(ServiceRequest request, ServiceContext context, int target, RequestPurpose purpose) {
         var starting = new Starting(context);
         return switch (request) {

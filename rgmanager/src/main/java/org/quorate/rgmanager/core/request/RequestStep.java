@@ -12,6 +12,7 @@ import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.rgmanager.core.traversal.Operation;
 import org.quorate.rgmanager.core.traversal.TraversalResult;
+import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
 
 /** The next step of a request, with its continuation; {@code StepRunner} interprets it. */
 public sealed interface RequestStep {
@@ -95,6 +96,9 @@ public sealed interface RequestStep {
 
     /** The agent is to move the running service to another member; {@code then} takes its exit code and output. */
     record Migrate(int target, BiFunction<Integer, String, RequestStep> then) implements RequestStep {}
+
+    /** One call of an agent is to be run, which starts and stops nothing; {@code then} is as for a migration. */
+    record Call(RunAgent agent, BiFunction<Integer, String, RequestStep> then) implements RequestStep {}
 
     /**
      * The VM is started only if it cannot have been sent to another member in a migration whose end nobody knows.

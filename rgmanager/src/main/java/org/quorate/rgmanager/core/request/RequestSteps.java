@@ -21,6 +21,8 @@ final class RequestSteps {
                     r -> whenAnswered(next.apply(r), then));
             case RequestStep.Migrate(var target, var next) -> new RequestStep.Migrate(target,
                     (code, output) -> whenAnswered(next.apply(code, output), then));
+            case RequestStep.Call(var agent, var next) -> new RequestStep.Call(agent,
+                    (code, output) -> whenAnswered(next.apply(code, output), then));
             case RequestStep.Ask(var target, var request, var next) -> new RequestStep.Ask(target, request,
                     answer -> whenAnswered(next.apply(answer), then));
             case RequestStep.Alone(var alone, var otherwise) ->

@@ -60,6 +60,7 @@ public final class CoreContext implements MasterView {
     private final SortedMap<Integer, SortedMap<String, Long>> usedCapacities = new TreeMap<>();
     private final LocalUnits units = new LocalUnits(this);
     private final LocalFindings findings = new LocalFindings();
+    private final HealthWatches health = new HealthWatches(this);
     private final StartProbes startProbes = new StartProbes(this);
     /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
     private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
@@ -246,6 +247,10 @@ public final class CoreContext implements MasterView {
 
     public LocalFindings findings() {
         return findings;
+    }
+
+    public HealthWatches health() {
+        return health;
     }
 
     public StartProbes startProbes() {

@@ -18,6 +18,7 @@ import org.quorate.rgmanager.core.attribute.AgentView;
 import org.quorate.rgmanager.core.attribute.StoredAttributes;
 import org.quorate.rgmanager.core.part.Part;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
+import org.quorate.rgmanager.core.tree.HealthCheck;
 import org.quorate.rgmanager.core.trigger.EventTrigger;
 import org.quorate.rgmanager.core.trigger.Recipient;
 import org.quorate.time.Moment;
@@ -143,6 +144,25 @@ public sealed interface ServicesEffect {
         @Override
         public String line() {
             return service + ": ending the running agent";
+        }
+    }
+
+    /**
+     * A health check is to be repeated, in place of any other of its resource. {@link ServicesEvent.HealthAnswered}
+     * comes whenever the answer or the verdict changes.
+     */
+    record WatchHealth(ServiceName service, long number, RunAgent call, HealthCheck check) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "watching the health of " + call.node();
+        }
+    }
+
+    /** The health check of the resource at this path is to end. */
+    record UnwatchHealth(String node) implements ServicesEffect {
+        @Override
+        public String line() {
+            return "no longer watching the health of " + node;
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.rgmanager.core.state;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +142,18 @@ public sealed interface ServicesEvent {
 
     /** The main process of a resource has exited; {@code node} is the resource's place in the tree. */
     record ProcessExited(ServiceName service, String node) implements ServicesEvent {}
+
+    /** The start of the resource at this path, whose end follows, has left a program running. */
+    record ProgramStarted(ServiceName service, String node) implements ServicesEvent {}
+
+    /**
+     * The health check of the resource at this path has another answer or verdict than before.
+     *
+     * @param number that of the {@link ServicesEffect.WatchHealth}
+     * @param answer one line, which may quote a program
+     */
+    record HealthAnswered(ServiceName service, String node, long number, HealthTally.Verdict verdict, String answer,
+            Duration failingFor) implements ServicesEvent {}
 
     /** The address of the resource at this path in the tree may have left its interface. */
     record AddressRemoved(ServiceName service, String node) implements ServicesEvent {}

@@ -29,6 +29,11 @@ final class StatusVisit {
             // Its check might pass, but the resources after it were never started.
             return new Done(failed(now));
         }
+        if (node.checks().isUnhealthy()) {
+            // The agent is not asked, since its own check may hang together with the program.
+            node.checks().meetDemand(false);
+            return new Done(failed(now));
+        }
         Optional<ActionRule> due = node.checks().due(node.resource().actions(), now);
         if (due.isEmpty()) {
             return trial(now);

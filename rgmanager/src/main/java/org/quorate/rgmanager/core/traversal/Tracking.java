@@ -32,8 +32,11 @@ public sealed interface Tracking {
      * @param mayRun  false if the stop is a precaution, and nothing of the resource is known to run here
      * @param api     gives the agent's exit code its meaning
      * @param check   tells whether the program runs where the cluster does not see it
+     * @param mayHang whether it has a health check, which finds programs that obey no stop; so a stop that fails is
+     *                repeated after a kill
      */
-    record Ending(Duration limit, boolean mayRun, AgentApi api, Optional<RunAgent> check) implements Tracking {
+    record Ending(Duration limit, boolean mayRun, AgentApi api, Optional<RunAgent> check, boolean mayHang)
+            implements Tracking {
         /** As long as systemd waits for a unit. */
         private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(90);
         private static final Duration NO_LIMIT = Duration.ofDays(365);
@@ -45,16 +48,16 @@ public sealed interface Tracking {
 
         /** The same with a limit of at most this length. */
         public Ending within(Duration most) {
-            return new Ending(Collections.min(List.of(limit, most)), mayRun, api, check);
+            return new Ending(Collections.min(List.of(limit, most)), mayRun, api, check, mayHang);
         }
 
         /** The same for a resource whose status check proves nothing. */
         public Ending unchecked() {
-            return new Ending(limit, mayRun, api, Optional.empty());
+            return new Ending(limit, mayRun, api, Optional.empty(), mayHang);
         }
 
         Ending withCheck(UnaryOperator<RunAgent> change) {
-            return new Ending(limit, mayRun, api, check.map(change));
+            return new Ending(limit, mayRun, api, check.map(change), mayHang);
         }
 
         private static Ending of(TreeNode node, ActionRule stop) {
@@ -64,7 +67,8 @@ public sealed interface Tracking {
             var check = Optional.of(node).filter(_ -> mayRun && node.role() == Role.PLAIN
                     && PartNames.exclusive(node).isEmpty()).flatMap(RunAgent::search);
             return new Ending(!meant ? DEFAULT_LIMIT : stop.timeout().isZero() ? NO_LIMIT : stop.timeout(), mayRun,
-                    node.resource().rule().api(), check.map(call -> call.asProbe().identifying()));
+                    node.resource().rule().api(), check.map(call -> call.asProbe().identifying()),
+                    mayRun && node.health().isPresent());
         }
     }
 

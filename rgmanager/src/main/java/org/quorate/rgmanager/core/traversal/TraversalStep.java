@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.rgmanager.core.rule.ActionRule;
 import org.quorate.rgmanager.core.rule.AgentExit;
+import org.quorate.rgmanager.core.tree.HealthCheck;
 import org.quorate.rgmanager.core.tree.Resource;
 import org.quorate.rgmanager.core.tree.TreeNode;
 
@@ -38,6 +39,8 @@ public sealed interface TraversalStep {
         private static final String IDENTIFY_VARIABLE = "QUORATE_IDENTIFY";
         private static final String FORCE_UNMOUNT = "OCF_RESKEY_force_unmount";
         private static final Duration LONGEST_PROBE = Duration.ofSeconds(20);
+        /** A node that loses its quorum waits for the call, and has a minute for its stops. */
+        private static final Duration LONGEST_RELOAD = Duration.ofSeconds(30);
 
         public RunAgent {
             arguments = List.copyOf(arguments);
@@ -75,6 +78,21 @@ public sealed interface TraversalStep {
                     .map(limit -> limit.isZero() || limit.compareTo(LONGEST_PROBE) > 0 ? LONGEST_PROBE : limit)
                     .map(limit -> call(node, new ActionRule(node.resource().rule().probes() ? PROBE : "status", 0,
                             limit, Duration.ZERO, true)));
+        }
+
+        /** The call that has a running resource read its files again. Agents need not declare it. */
+        public static RunAgent reload(TreeNode node) {
+            return call(node, new ActionRule("reload", 0, LONGEST_RELOAD, Duration.ZERO, true));
+        }
+
+        /** The call that tries a health check for a moment. Its agent is the check's target. */
+        public static RunAgent health(TreeNode node, HealthCheck check) {
+            return new RunAgent(node.path(), check.target(), node.resource().type(), node.resource().name(),
+                    HealthCheck.OPERATION, List.of(), 0, Collections.emptySortedMap(), check.timeout());
+        }
+
+        public boolean isHealthCheck() {
+            return operation.equals(HealthCheck.OPERATION);
         }
 
         /** The same call, marked so that "not running" is logged as no error, and no process is watched. */

@@ -34,6 +34,10 @@ public final class CheckMemory {
     private Optional<Moment> trialPassed = Optional.empty();
     /** A failure stays here until {@link #endDemand}, also if the resource is started again. */
     private Demand demand = Demand.NONE;
+    /** Whether its health check has failed; set before each round of checks. */
+    private boolean unhealthy;
+    /** Whether a start has left a program running; never reset. */
+    private boolean program;
 
     /**
      * The deepest of the checks whose interval has passed since they ran, or since the start; otherwise the shallowest,
@@ -74,6 +78,22 @@ public final class CheckMemory {
 
     private static Stream<ActionRule> enabled(List<ActionRule> actions) {
         return actions.stream().filter(a -> a.name().equals("status") && !a.interval().isZero());
+    }
+
+    public void unhealthy(boolean is) {
+        unhealthy = is;
+    }
+
+    public boolean isUnhealthy() {
+        return unhealthy;
+    }
+
+    public void programStarted() {
+        program = true;
+    }
+
+    public boolean hasProgram() {
+        return program;
     }
 
     /** The resource's main process has exited. */

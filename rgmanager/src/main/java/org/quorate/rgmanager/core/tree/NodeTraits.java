@@ -23,7 +23,7 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
  */
 record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeouts, int maxFailures,
         Duration failureExpiry, int maxRestarts, Duration restartExpiry, Optional<String> pidFile,
-        List<String> noProbeOn, Optional<Boolean> keepsProcesses) {
+        List<String> noProbeOn, Optional<Boolean> keepsProcesses, Optional<HealthCheck> health) {
 
     /** Reads them from the element of one use. */
     static NodeTraits read(ConfigPath use) {
@@ -35,7 +35,7 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
                 number(use, "__max_failures"), duration(use, "__failure_expire_time"),
                 number(use, "__max_restarts"), duration(use, "__restart_expire_time"), use.attribute("__pid_file"),
                 ProbeExemption.nodesIn(use.attribute(ProbeExemption.ATTRIBUTE).orElse("")),
-                use.attribute("__keep_processes").map(NodeTraits::isTrue));
+                use.attribute("__keep_processes").map(NodeTraits::isTrue), HealthCheck.read(use));
     }
 
     private static boolean isTrue(String word) {
@@ -65,12 +65,12 @@ record NodeTraits(boolean independent, boolean nonCritical, boolean enforceTimeo
     /** A root is a service: it stands for itself, and its restarts are counted as its resource says. */
     NodeTraits ofRoot() {
         return new NodeTraits(false, false, enforceTimeouts, maxFailures, failureExpiry, 0, Duration.ZERO, pidFile,
-                noProbeOn, keepsProcesses);
+                noProbeOn, keepsProcesses, health);
     }
 
     /** Non-critical or not, whatever the element says. */
     NodeTraits nonCritical(boolean is) {
         return new NodeTraits(independent, is, enforceTimeouts, maxFailures, failureExpiry, maxRestarts,
-                restartExpiry, pidFile, noProbeOn, keepsProcesses);
+                restartExpiry, pidFile, noProbeOn, keepsProcesses, health);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.config.validation.ResourceNaming;
 import org.quorate.config.xml.Element;
 import org.quorate.rgmanager.core.rule.ChildRule;
@@ -20,7 +21,7 @@ final class TreeBuilder {
         BUILT,
         /** There is no such element, or its definition lacks something. */
         ABSENT,
-        /** It is there and was refused with a message. */
+        /** It is there, but stopped by cluster.conf, or refused with a message. */
         REFUSED
     }
 
@@ -125,6 +126,9 @@ final class TreeBuilder {
     private Outcome node(ResourceRule rule, Optional<TreeNode> parent, ConfigPath place) {
         if (!place.exists()) {
             return Outcome.ABSENT;
+        }
+        if (parent.isPresent() && StoppedResource.isOne(place.elements().getFirst())) {
+            return Outcome.REFUSED;
         }
         Optional<String> reference = place.attribute("ref");
         Optional<Resource> resource = reference.isPresent() ? refer(rule.type(), reference.get())

@@ -162,6 +162,11 @@ public final class TreeNode {
         return traits.keepsProcesses();
     }
 
+    /** Its health check. That of a promoted resource is its instance's, and a service itself has none. */
+    public Optional<HealthCheck> health() {
+        return traits.health().filter(_ -> role != Role.PROMOTION && !resource.type().equals("service"));
+    }
+
     /** Whether cluster.conf lets it be probed on a node. The word of its service counts for it, and no other's. */
     public boolean isProbedOn(String node) {
         return !ProbeExemption.covers(traits.noProbeOn(), node)

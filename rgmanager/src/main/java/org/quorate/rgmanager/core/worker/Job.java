@@ -1,6 +1,7 @@
 package org.quorate.rgmanager.core.worker;
 
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.rgmanager.core.agreement.RequestPurpose;
@@ -15,21 +16,27 @@ import org.quorate.rgmanager.core.state.PeerCalls;
  * @param origin  who awaits the answer
  * @param why     for the log
  * @param resource the path of the one resource that is to be restarted; empty for a job about the whole service
+ * @param reload  the name of the resource that is to be reloaded, which is empty for all; absent for any other job
  */
 public record Job(ServiceRequest request, int target, RequestPurpose purpose, Origin origin, String why,
-        String resource) {
+        String resource, Optional<String> reload) {
     private static final Set<ServiceRequest> END_A_CHECK = EnumSet.of(ServiceRequest.STOP, ServiceRequest.STOP_USER,
             ServiceRequest.STOP_EXITING, ServiceRequest.DISABLE, ServiceRequest.RESTART, ServiceRequest.RELOCATE,
             ServiceRequest.MIGRATE, ServiceRequest.FREEZE);
 
     /** A job about the whole service. */
     public Job(ServiceRequest request, int target, RequestPurpose purpose, Origin origin, String why) {
-        this(request, target, purpose, origin, why, "");
+        this(request, target, purpose, origin, why, "", Optional.empty());
     }
 
     /** The restart of one resource. As after any conditional start, a check follows at once if it fails. */
     public static Job ofResource(String path, Origin origin, String why) {
-        return new Job(ServiceRequest.CONDITIONAL_START, 0, RequestPurpose.PLAIN, origin, why, path);
+        return new Job(ServiceRequest.CONDITIONAL_START, 0, RequestPurpose.PLAIN, origin, why, path, Optional.empty());
+    }
+
+    /** The reload of the resource of this name, or of all. A check follows at once if it fails. */
+    public static Job ofReload(String name, Origin origin, String why) {
+        return new Job(ServiceRequest.CONDITIONAL_START, 0, RequestPurpose.PLAIN, origin, why, "", Optional.of(name));
     }
 
     /** Whether the job applies a new configuration. The service's other jobs wait meanwhile. */
@@ -47,9 +54,14 @@ public record Job(ServiceRequest request, int target, RequestPurpose purpose, Or
         return (request == ServiceRequest.DISABLE || request == ServiceRequest.STOP_USER) && !isOwn();
     }
 
+    /** Whether the job is a move or a restart that somebody else has asked for. */
+    boolean isOrderedMove() {
+        return (request == ServiceRequest.RELOCATE || request == ServiceRequest.RESTART) && !isOwn();
+    }
+
     /** Whether the job makes the result of a running status check pointless. */
     boolean endsCheck() {
-        return END_A_CHECK.contains(request) || !resource.isEmpty();
+        return END_A_CHECK.contains(request) || !resource.isEmpty() || reload.isPresent();
     }
 
     /** Whether the job is a requested enable, which goes on even if its sender stops waiting. */

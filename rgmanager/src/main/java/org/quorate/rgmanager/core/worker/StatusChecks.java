@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.quorate.protocol.rgmanager.ResourceFact.Health;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.CoreContext;
 import org.quorate.rgmanager.core.state.ServicesEvent;
@@ -20,6 +21,8 @@ public final class StatusChecks {
     /** A running status check holds up a request or an update for this long. */
     private static final Duration CHECK_GRACE = Duration.ofSeconds(2);
     private static final Duration BETWEEN_TRIALS = Duration.ofSeconds(1);
+    /** A broken release often exits only a moment after its unit or script has reported the start. */
+    private static final Duration PROBATION = Duration.ofSeconds(3);
 
     private final ServiceName service;
     private final CoreContext context;
@@ -62,9 +65,35 @@ public final class StatusChecks {
 
     /** Begins a check ahead of its time after a sign of failure, if nothing else goes on. */
     void beginEarly() {
-        if (mayBegin() && early.take()) {
+        if (mayBegin() && (early.take() || context.health().takeDue(service))) {
             worker.accept(Job.own(STATUS, 0, "a resource may have failed"));
         }
+    }
+
+    /** Has the health checks of the supervised resources repeated, and no others. */
+    void followHealth() {
+        context.health().follow(service, healthChecked());
+    }
+
+    private List<TreeNode> healthChecked() {
+        return tree.configuration().filter(_ -> isSupervised() && worker.lock().isHeld()).stream()
+                .flatMap(by -> by.healthChecked(service).stream())
+                .filter(use -> isCheckable(use) && !context.isUnmanaged(use.path())).toList();
+    }
+
+    /** A running status check may hang with the resource whose health check has failed, and then makes way. */
+    public void healthAnswered(ServicesEvent.HealthAnswered answer) {
+        context.health().answered(answer);
+        if (context.health().isDue(service)) {
+            endSoon();
+            worker.lookAtLock();
+        }
+    }
+
+    /** The start of the resource at this path has left a program running. */
+    public void programStarted(String node) {
+        tree.root().stream().flatMap(TreeNode::subtree).filter(use -> use.path().equals(node))
+                .forEach(use -> use.checks().programStarted());
     }
 
     /** It is time for a status check; while something else goes on, that will see to it. */
@@ -107,7 +136,8 @@ public final class StatusChecks {
 
     /** Whether the service is supervised here, and has a resource that has passed no check since then. */
     public boolean awaitsPass(Moment since) {
-        return isSupervised() && unchecked(since).findAny().isPresent();
+        return isSupervised() && (unchecked(since).findAny().isPresent() || healthChecked().stream().anyMatch(use ->
+                List.of(Health.NONE, Health.WAVERS).contains(context.health().state(service, use))));
     }
 
     /** Whether the service runs here, and is not paused. */
@@ -126,8 +156,9 @@ public final class StatusChecks {
 
     /** Tries the checks of those resources ahead of their time, because a command waits for them. */
     public void beginTrial(Moment since) {
-        if (mayBegin() && !context.now().isBefore(nextTrial)) {
-            unchecked(since).forEach(use -> use.checks().wantTrial());
+        var due = unchecked(since).filter(use -> !context.now().isBefore(countsFrom(use, since))).toList();
+        if (mayBegin() && !context.now().isBefore(nextTrial) && !due.isEmpty()) {
+            due.forEach(use -> use.checks().wantTrial());
             worker.accept(Job.own(STATUS, 0, "a command waits for its check"));
             // A check that found no free slot has ended at once, and needs no rest.
             nextTrial = worker.isIdle() ? nextTrial : context.now().plus(BETWEEN_TRIALS);
@@ -135,13 +166,24 @@ public final class StatusChecks {
     }
 
     private Stream<TreeNode> unchecked(Moment since) {
-        return checkable().filter(use -> !use.checks().hasPassedSince(since, use.resource().actions()));
+        return checkable().filter(use -> !use.checks().hasPassedSince(countsFrom(use, since),
+                use.resource().actions()));
+    }
+
+    /** From when a check shows that a change at this moment has succeeded. Other agents wait for their servers. */
+    private static Moment countsFrom(TreeNode use, Moment since) {
+        return use.checks().lastStart().filter(start -> !start.isBefore(since) && use.checks().hasProgram()
+                        && use.health().isEmpty() && List.of("script", "systemd").contains(use.resource().type()))
+                .map(start -> start.plus(PROBATION)).orElse(since);
+    }
+
+    private Stream<TreeNode> checkable() {
+        return tree.root().stream().flatMap(TreeNode::subtree).filter(StatusChecks::isCheckable);
     }
 
     /** A promotion is checked by its instance. */
-    private Stream<TreeNode> checkable() {
-        return tree.root().stream().flatMap(TreeNode::subtree).filter(use -> use.state() == ResourceState.STARTED
-                && !use.isNew() && use.role() != Role.PROMOTION);
+    private static boolean isCheckable(TreeNode use) {
+        return use.state() == ResourceState.STARTED && !use.isNew() && use.role() != Role.PROMOTION;
     }
 
     /** Something waits for the running status check, if there is one. A healthy check gets time to finish. */
@@ -153,7 +195,8 @@ public final class StatusChecks {
 
     /** Ends the running status check, if something still waits for it. */
     public void endIfInTheWay() {
-        if (queue.hasWaiting(Job::endsCheck) || context.reconfiguring(service) || worker.inEmergency()) {
+        if (queue.hasWaiting(Job::endsCheck) || context.reconfiguring(service) || worker.inEmergency()
+                || context.health().isDue(service)) {
             running().ifPresent(TreeRun::cancelCheck);
             // The agent may end by itself first, and the next one hang.
             endSoon();
@@ -164,6 +207,6 @@ public final class StatusChecks {
         var run = runner.waiting() instanceof WaitCondition.AgentToDiscard(var discarded) ? discarded
                 : runner.waiting() instanceof WaitCondition.Tree(var traversing, _) ? Optional.of(traversing)
                 : Optional.<TreeRun>empty();
-        return run.filter(TreeRun::isCheck);
+        return run.filter(one -> one.isCheck() || one.isAwaitingHealth() && worker.inEmergency());
     }
 }

@@ -7,6 +7,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STOPPING;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +46,7 @@ final class StepRunner {
     private final RunPermission permission;
     private final OperatedTree tree;
     private final Decisions decisions;
+    private final BooleanSupplier isMoveWaiting;
     private final Consumer<Answer> answered;
     /** The one thing awaited, with the step that follows it; Nothing while the worker is free. */
     private WaitCondition waiting = new WaitCondition.Nothing();
@@ -81,7 +83,8 @@ final class StepRunner {
      * @param answered told when a request is over, and may begin the next one at once
      */
     StepRunner(ServiceName service, CoreContext context, PeerCalls peerCalls, RunPermission permission,
-            OperatedTree tree, Consumer<Answer> answered) {
+            OperatedTree tree, BooleanSupplier isMoveWaiting, Consumer<Answer> answered) {
+        this.isMoveWaiting = isMoveWaiting;
         this.service = service;
         this.context = context;
         this.peerCalls = peerCalls;
@@ -135,6 +138,10 @@ final class StepRunner {
             return;
         }
         var plans = new RequestPlans(context);
+        if (job.reload().isPresent()) {
+            go(plans.reload(service, tree.root().filter(_ -> permission.lock().isHeld()), job.reload().get()));
+            return;
+        }
         if (!job.resource().isEmpty()) {
             go(plans.restartResource(service, tree.root().filter(_ -> permission.lock().isHeld()), job.resource()));
             return;
@@ -194,6 +201,11 @@ final class StepRunner {
                 yield Optional.of(then.get());
             }
             case RequestStep.Migrate(int target, var then) -> migrate(new RequestStep.Migrate(target, then));
+            case RequestStep.Call(var agent, var then) -> {
+                waitFor(new WaitCondition.Agent(then));
+                context.calls().begin(service, agent, AgentPriority.AT_ONCE, context.calls().ticket());
+                yield Optional.empty();
+            }
             case RequestStep.Alone alone -> alone(alone);
             case RequestStep.NotArrived(var then) -> {
                 // Somebody may have begun to send it while it was looked for.
@@ -283,6 +295,9 @@ final class StepRunner {
             }
             tree.stopped();
         }
+        if (operation == Operation.STOP && request == ServiceRequest.DISABLE) {
+            context.health().alarms().endAll(service);
+        }
         if (operation == Operation.STOP && isNeedless()) {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
@@ -300,6 +315,7 @@ final class StepRunner {
             return Optional.of(then.apply(Outcome.NOTHING));
         }
         var run = TreeRun.of(service, operation, configuration.get(), context);
+        run.makeWayWhile(isMoveWaiting);
         if (request == ServiceRequest.INIT && !permission.mayRunHere()) {
             run.asCleanup();
         }

@@ -32,12 +32,22 @@ final class TraversalFailures {
 
     void add(TraversalStep.RunAgent agent, ServicesEvent.AgentEnded ended) {
         String output = ended.output();
-        calls.add(agent);
-        lines.add(switch (ended.cause()) {
+        add(agent, switch (ended.cause()) {
             case EXITED -> agent.failure(ended.exitCode()) + (output.isEmpty() ? "" : ": " + output);
             case TIMED_OUT -> agent.timedOut() + (output.isEmpty() ? "" : "; last output: " + output);
             case CANCELLED -> agent.subject() + " was cancelled";
         });
+    }
+
+    void add(TraversalStep.RunAgent agent, String line) {
+        calls.add(agent);
+        lines.add(line);
+    }
+
+    /** A resource is left running without a pass of its health check, which a command that waits is to hear. */
+    void reportAlarm(String why) {
+        context.findings().failed(service, new LocalFindings.Failure(began, configuration.version(), configuration
+                .replicated().serviceOf(service) + " runs on " + context.nameOf(context.self()) + ", but " + why));
     }
 
     String text() {

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.worker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.policy.SightingRules;
@@ -36,6 +37,9 @@ final class TreeRun {
     private final long ticket;
     private final Optional<UnitCalls> unit;
     private final TraversalFailures failures;
+    private final HealthWaits healthWaits;
+    /** Whether an administrator's move or restart waits for it; set before it begins. */
+    private BooleanSupplier isMoveWaiting = () -> false;
     /** Whether the traversal has taken its first step; never reset. */
     private boolean begun;
     /** The place of its calls in the queue; an emergency raises it. */
@@ -54,6 +58,8 @@ final class TreeRun {
     private Optional<RunAgent> identifying = Optional.empty();
     /** The disk that an OCF agent has just stopped, while the running call looks for a further use of it. */
     private Optional<DiskCalls> leaving = Optional.empty();
+    /** The wait for the health check of the resource that is being started, from the call of its start on. */
+    private Optional<HealthWait> healthWait = Optional.empty();
 
     private TreeRun(ServiceName service, CoreContext context, Operation operation, ServiceConfiguration configuration) {
         this.service = service;
@@ -63,6 +69,7 @@ final class TreeRun {
         ticket = context.calls().ticket();
         unit = UnitCalls.of(service, configuration, context);
         failures = new TraversalFailures(service, context, configuration);
+        healthWaits = new HealthWaits(configuration.healthChecked(service), configuration.root(service));
         priority = switch (operation) {
             case STOP, CONDITIONAL_STOP -> AgentPriority.AT_ONCE;
             case START -> context.record(service).lastOwner() == 0 ? AgentPriority.START : AgentPriority.RECOVERY;
@@ -78,6 +85,11 @@ final class TreeRun {
     static TreeRun of(ServiceName service, Operation operation, ServiceConfiguration configuration,
             CoreContext context) {
         return new TreeRun(service, context, operation, configuration);
+    }
+
+    /** It waits for no health check while this is true; before it begins. */
+    void makeWayWhile(BooleanSupplier moveWaits) {
+        isMoveWaiting = moveWaits;
     }
 
     /** Makes it a precaution, which may wait; before it begins. */
@@ -103,8 +115,27 @@ final class TreeRun {
             context.calls().holdUp(service);
             return Optional.empty();
         }
+        if (!begun) {
+            prepareHealth();
+        }
         begun = true;
         return advance(traversal.next(context.now()));
+    }
+
+    /** A round of checks takes the failed health checks as its own. All else that operates a service pauses them. */
+    private void prepareHealth() {
+        if (!isCheck()) {
+            context.health().follow(service, List.of());
+            return;
+        }
+        for (var use : configuration.healthChecked(service)) {
+            var failure = context.health().failure(service, use.path());
+            use.checks().unhealthy(failure.isPresent() && !context.isUnmanaged(use.path()));
+            failure.filter(_ -> use.checks().isUnhealthy()).ifPresent(one -> {
+                failures.add(RunAgent.health(use, use.health().orElseThrow()), one.line());
+                context.steps().checkTimedOut(service, one.failingFor());
+            });
+        }
     }
 
     /** Goes on after an agent; the result if that was all. */
@@ -117,6 +148,9 @@ final class TreeRun {
         }
         if (leaving.isPresent()) {
             return left(leaving.get(), told);
+        }
+        if (isAwaitingHealth()) {
+            return goOnWaiting(healthWait.orElseThrow().after(running.orElseThrow(), told), told);
         }
         var ended = unit.flatMap(calls -> running.map(agent -> calls.judged(agent, told))).orElse(told);
         if (ended.cause() == AgentEnded.Cause.CANCELLED) {
@@ -138,8 +172,31 @@ final class TreeRun {
                     .ifPresent(context::put);
         } else if (searchAfterStop()) {
             return Optional.empty();
+        } else if (healthWait.isPresent()) {
+            return goOnWaiting(healthWait.get().begin(), ended);
         }
         return advance(traversal.on(new OperationEnded(ended.node(), ended.exitCode()), context.now()));
+    }
+
+    /** Whether the running call belongs to the wait for a health check. */
+    boolean isAwaitingHealth() {
+        return healthWait.isPresent() && running.filter(call -> !call.operation().equals("start")).isPresent();
+    }
+
+    private Optional<Outcome> goOnWaiting(HealthWait.Next next, AgentEnded ended) {
+        var call = running.orElseThrow();
+        switch (next) {
+            case HealthWait.Call(var again) -> {
+                running = Optional.of(again);
+                context.calls().begin(service, again, AgentPriority.AT_ONCE, ticket);
+                return Optional.empty();
+            }
+            case HealthWait.Started(var remark) -> remark.ifPresent(failures::reportAlarm);
+            case HealthWait.Failed(var why) -> failures.add(call, why);
+            case HealthWait.Died() -> failures.add(call, ended);
+        }
+        return advance(traversal.on(new OperationEnded(healthWait.orElseThrow().start(),
+                next instanceof HealthWait.Started ? 0 : 1), context.now()));
     }
 
     /** Begins the search for a use that the stop of an OCF agent has ignored, and returns whether it has. */
@@ -222,6 +279,11 @@ final class TreeRun {
         var identified = diskOf(call).map(disk -> disk.withIdentity(marked)).orElse(marked);
         var agent = new CallTracking(service, configuration, context).of(identified);
         running = Optional.of(agent);
+        if (List.of("start", "stop").contains(call.operation())) {
+            context.health().forgetPass(call.node());
+        }
+        healthWait = Optional.of(call.node()).filter(_ -> call.operation().equals("start")).flatMap(healthWaits::begins)
+                .map(use -> new HealthWait(service, context, use, call.node(), operation, isMoveWaiting));
         boolean repairs = isCheck() && !ActionRule.hasDepths(agent.operation());
         var place = repairs ? AgentPriority.RECOVERY : priority;
         unit.ifPresentOrElse(calls -> calls.begin(agent, place, ticket),
@@ -252,13 +314,15 @@ final class TreeRun {
 
     /** Ends the running agent call of a check. An agent that is repairing the resource is left to finish. */
     void cancelCheck() {
-        running.filter(agent -> !heldUp && ActionRule.hasDepths(agent.operation())).ifPresent(agent -> {
-            if (context.calls().withdraw(service)) {
-                return;
-            }
+        running.filter(agent -> !heldUp && (ActionRule.hasDepths(agent.operation()) || agent.isHealthCheck()))
+                .ifPresent(this::cancel);
+    }
+
+    private void cancel(RunAgent agent) {
+        if (!context.calls().withdraw(service)) {
             context.say(Weight.WARNING, service + ": ending " + agent.subject() + ", which holds up other work");
             context.put(new ServicesEffect.EndTheAgent(service));
-        });
+        }
     }
 
     /** Whether it stops the whole service. */
@@ -304,6 +368,7 @@ final class TreeRun {
 
     private Optional<Outcome> advance(TraversalStep first) {
         var step = first;
+        healthWait = Optional.empty();
         while (true) {
             heldUp = false;
             switch (step) {

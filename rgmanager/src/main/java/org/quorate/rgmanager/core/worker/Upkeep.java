@@ -79,6 +79,9 @@ final class Upkeep {
             worker.missedUpdate().forgetIfUndone();
             takeParts();
         }
+        if (worker.isIdle()) {
+            checks.followHealth();
+        }
         // Taking the parts may have begun a job, and that may have released the lock.
         if (mine && lock.isHeld()) {
             checks.schedule();

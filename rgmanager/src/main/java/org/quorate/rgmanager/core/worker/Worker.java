@@ -61,7 +61,7 @@ public final class Worker {
         permission = new RunPermission(service, context, tree::mayRun);
         sending = new MigrationTargets(service, context, peerCalls);
         lock = permission.lock();
-        runner = new StepRunner(service, context, peerCalls, permission, tree, this::answered);
+        runner = new StepRunner(service, context, peerCalls, permission, tree, this::isMoveWaiting, this::answered);
         emergency = new EmergencyStop(service, context, runner, permission, tree,
                 success -> endings.stoppedInEmergency(service, success));
         checks = new StatusChecks(service, context, this, queue, runner, tree);
@@ -191,6 +191,10 @@ public final class Worker {
     /** Whether an administrator's request to disable or stop the service waits. */
     boolean isStopWaiting() {
         return queue.hasWaiting(Job::endsWaiting);
+    }
+
+    private boolean isMoveWaiting() {
+        return queue.hasWaiting(Job::isOrderedMove);
     }
 
     /** The record that it has asked to be written, and not heard of yet. */

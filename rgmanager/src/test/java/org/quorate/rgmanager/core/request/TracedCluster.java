@@ -122,6 +122,7 @@ final class TracedCluster {
                     trace.accept("  [" + node + "] OP migrate " + service + " to " + target + " -> " + code);
                     step = then.apply(code, "");
                 }
+                case RequestStep.Call _ -> throw new AssertionError("No request of the original has a lone call.");
                 // The original does not ask the target before it sends a VM there.
                 case RequestStep.Ask(int target, var request, var then) -> step = then.apply(
                         migrates && request == ServiceRequest.STATUS_ELSEWHERE ? Answer.of(ServiceResult.NO)

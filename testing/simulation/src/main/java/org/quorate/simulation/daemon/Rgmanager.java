@@ -298,6 +298,9 @@ public final class Rgmanager {
                     on(ended);
                 });
             }
+            case ServicesEffect.WatchHealth order ->
+                    node.site().agents().applications().watch(process, order, this::on);
+            case ServicesEffect.UnwatchHealth(var path) -> node.site().agents().applications().unwatch(process, path);
             case ServicesEffect.EndTheAgent(var service) -> node.site().agents().cancel(process, service);
             case ServicesEffect.Remember remember -> {
                 node.machine().runDirectory().put(REMEMBERED, remember);

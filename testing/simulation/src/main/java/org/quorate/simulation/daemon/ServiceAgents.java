@@ -42,6 +42,7 @@ public final class ServiceAgents {
     private final Chance chance;
     private final Databases databases;
     private final SloppyStops sloppyStops;
+    private final Applications applications;
     private final FalseAnswers falseAnswers = new FalseAnswers();
     private final SortedMap<String, SortedSet<NodeId>> broken = new TreeMap<>();
     private final List<SimulatedProcess> changing = new ArrayList<>();
@@ -77,6 +78,11 @@ public final class ServiceAgents {
         chance = world.chance().branch();
         databases = new Databases(world, resources);
         sloppyStops = new SloppyStops(world, resources);
+        applications = new Applications(world, resources);
+    }
+
+    public Applications applications() {
+        return applications;
     }
 
     public SloppyStops sloppyStops() {
@@ -161,6 +167,12 @@ public final class ServiceAgents {
      */
     void run(Rgmanager manager, ServiceName name, RunAgent call, Consumer<AgentEnded> exit) {
         var by = manager.process();
+        if (call.isHealthCheck()) {
+            boolean passes = applications.answer(by.machine().id(), name, call);
+            by.at(world.time().now().plus(Duration.ofMillis(passes ? 5 : 1000)),
+                    () -> exit.accept(new AgentEnded(name, call.node(), passes ? 0 : FAILED)));
+            return;
+        }
         String caller = Probes.serviceOf(name).text();
         String service = call.isProbe() && call.type().equals("db")
                 ? ServiceSettings.instanceName(caller, by.machine().id().number()) : caller;
