@@ -12,6 +12,8 @@ import org.quorate.config.ClusterConfig;
 import org.quorate.config.NodeConfig;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.edit.Outline;
+import org.quorate.config.placement.ServiceSettings;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.config.xml.ClusterFile;
 import org.quorate.config.xml.Element;
 import org.quorate.config.xml.Setting;
@@ -117,14 +119,19 @@ record Template(String name, byte[] bytes) {
     }
 
     /**
-     * The file with the drained nodes and accepted warnings of the active one, unless it has a word on them. A template
-     * knows nothing of either, and applying it must not send services to a node that is being repaired.
+     * The file with the drained nodes, stopped resources and accepted warnings of the active one, unless it has a word
+     * on them. A template knows nothing of those, and applying it must not disturb a repair.
      */
     Draft over(ClusterConfig active, long nowMs) throws WrongInput {
         return draft().edited((edit, names) -> {
             names.nodeElements().filter(node -> node.attribute(NodeConfig.MAINTENANCE).isEmpty())
                     .forEach(node -> active.node(node.attribute("name", "")).filter(NodeConfig::maintenance)
                             .ifPresent(one -> edit.set(node, NodeConfig.MAINTENANCE, one.drain().text())));
+            var stopped = StoppedResource.allOf(active.root());
+            ServiceSettings.allOf(edit.root()).values().forEach(service -> ServiceSettings.subtree(service.use())
+                    .skip(1).filter(use -> use.attribute(StoppedResource.ATTRIBUTE).isEmpty()
+                            && stopped.contains(StoppedResource.of(service, use)))
+                    .forEach(use -> edit.set(use, StoppedResource.ATTRIBUTE, "1")));
             if (edit.root().child(AcceptedWarning.ELEMENT).isEmpty()) {
                 active.root().children(AcceptedWarning.ELEMENT).filter(element -> AcceptedWarning.of(element)
                         .filter(warning -> warning.untilMs() > nowMs).isPresent()).forEach(element ->

@@ -4,13 +4,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.config.resource.HealthTarget;
+import org.quorate.config.resource.NamedFiles;
 import org.quorate.event.EventKinds;
 import org.quorate.event.read.HistoryReader;
 import org.quorate.prediction.Plan;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServicePhrases;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.agents.Agents;
 import org.quorate.tools.admin.change.ActiveConfig;
@@ -91,21 +96,33 @@ public final class ServiceCommand {
             @Option(names = "--check", paramLabel = "TIME", description = "How often the resource is checked.")
             Optional<String> check,
             @Option(names = "--limit", paramLabel = "ACTION=TIME", description = "The timeout of one of its actions.")
-            Optional<String> limit) throws IOException, InterruptedException {
+            Optional<String> limit,
+            @Option(names = "--health", paramLabel = "TARGET", description = "Its health check: an http://, https://"
+                    + " or tcp:// address, or a program's path.") Optional<String> health,
+            @Option(names = "--files", paramLabel = "PATHS", description = "Its files and folders that must be the"
+                    + " same on all nodes.") Optional<String> files) throws IOException, InterruptedException {
         var resource = Optional.of(words.getFirst()).filter(word -> !Settings.isOne(word));
         var settings = Settings.parse(words.subList(resource.isPresent() ? 1 : 0, words.size()));
-        if (check.isPresent() || limit.isPresent() ? resource.isEmpty() : settings.isEmpty()) {
-            throw new WrongInput("give KEY=VALUE, or a resource and --check or --limit");
+        if (Stream.of(check, limit, health, files).anyMatch(Optional::isPresent) ? resource.isEmpty()
+                : settings.isEmpty()) {
+            throw new WrongInput("give KEY=VALUE, or a resource and --check, --limit, --health or --files");
         }
+        health.ifPresent(target -> settings.put(HealthTarget.ATTRIBUTE, target.strip()));
+        files.ifPresent(named -> settings.put(NamedFiles.ATTRIBUTE, named.strip()));
         var interval = time("--check", check);
         var timeout = limit.isPresent() ? Optional.of(ActionLimit.parse(limit.get())) : Optional.<ActionLimit>empty();
-        return editDisks(options, "set", service, (drafts, names) -> {
-            var draft = check.isEmpty() ? drafts.file() : drafts.checkEvery(resource.orElseThrow(), interval);
-            if (timeout.isPresent()) {
-                draft = new ServiceDrafts(draft, service).limit(resource.orElseThrow(), timeout.get());
-            }
-            var stable = resource.isEmpty() ? settings : names.in(drafts.typeOf(resource.get()), settings);
-            return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, stable);
+        return options.run(paths -> {
+            var change = planned(paths, "set", service, (drafts, names) -> {
+                var draft = check.isEmpty() ? drafts.file() : drafts.checkEvery(resource.orElseThrow(), interval);
+                if (timeout.isPresent()) {
+                    draft = new ServiceDrafts(draft, service).limit(resource.orElseThrow(), timeout.get());
+                }
+                var stable = resource.isEmpty() ? settings : names.in(drafts.typeOf(resource.get()), settings);
+                return settings.isEmpty() ? draft : new ServiceDrafts(draft, service).set(resource, stable);
+            });
+            // Nothing restarts for a new health check, but the command waits for its first verdict.
+            return !settings.containsKey(HealthTarget.ATTRIBUTE) ? change : change.with(change.effect().touching(
+                    Touched.ofServices(List.of(Names.nameOf(Names.ofActive(paths).service(service))))));
         });
     }
 
@@ -116,19 +133,33 @@ public final class ServiceCommand {
         return edit(options, "prefer", service, drafts -> drafts.prefer(nodes == null ? List.of() : nodes));
     }
 
-    @Command(name = "start", description = "Start a service where its rules place it, or on the given node.")
+    @Command(name = "start", description = "Start a service where its rules place it, or on the given node. Or start a"
+            + " stopped resource.")
     int start(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
-            @Parameters(arity = OPTIONAL, paramLabel = NODE) Optional<String> node,
+            @Parameters(arity = OPTIONAL, paramLabel = NODE, description = "Or a resource.") Optional<String> node,
             @Option(names = "--old-data", description = "Promote although an absent node may have newer data.")
             boolean oldData) throws IOException, InterruptedException {
-        return options.run(paths -> oldData ? new ServiceOrders(paths, service).startWithOldData(node)
-                : new ServiceOrders(paths, service).start(node));
+        return options.run(paths -> {
+            if (node.isPresent() && !oldData && new ServiceDrafts(ActiveConfig.read(paths).draft(), service)
+                    .meansResource(node.get())) {
+                return planned(paths, "start", service, (drafts, _) -> drafts.stopped(node.get(), false));
+            }
+            var orders = new ServiceOrders(paths, service);
+            return oldData ? orders.startWithOldData(node) : orders.start(node);
+        });
     }
 
-    @Command(name = "stop", description = "Stop a service until you start it, also over a power cut.")
+    @Command(name = "stop", description = "Stop a service, or one of its resources, until you start it, also over a"
+            + " power cut.")
     int stop(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource,
             @Option(names = "--stopped", description = "Its stop keeps failing, and you have stopped it by hand.")
             boolean byHand) throws IOException, InterruptedException {
+        if (resource.isPresent() && byHand) {
+            throw new WrongInput("'--stopped' is for a whole service; leave out the resource");
+        } else if (resource.isPresent()) {
+            return edit(options, "stop", service, drafts -> drafts.stopped(resource.get(), true));
+        }
         return options.run(paths -> {
             var removed = RemovedService.find(ActiveConfig.read(paths), service, options.settleWait());
             if (removed.isPresent()) {
@@ -164,15 +195,29 @@ public final class ServiceCommand {
                 : new ServiceOrders(paths, service).restart(resource));
     }
 
+    @Command(name = "reload", description = "Have a service, or one of its resources, read its files again.")
+    int reload(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
+            throws IOException, InterruptedException {
+        return options.run(paths -> new ServiceOrders(paths, service).reload(resource));
+    }
+
+    @Command(name = "sync", description = "Copy the files of a service from this node to the others.")
+    int sync(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service)
+            throws IOException, InterruptedException {
+        return options.run(paths -> {
+            var active = ActiveConfig.read(paths);
+            return new FileCopy(paths, Names.nameOf(active.names().service(service)).text())
+                    .plan(active.quorateStatus().node());
+        });
+    }
+
     @Command(name = "ban", description = "Keep a service off a node, and move it away if it runs there.")
     int ban(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
             @Parameters(paramLabel = NODE) String node,
             @Option(names = "--for", paramLabel = "TIME", description = "End the ban after this, such as 2h.")
             Optional<String> lasting) throws IOException, InterruptedException {
-        var time = time("--for", lasting);
-        if (lasting.isPresent() && time.isZero()) {
-            throw new WrongInput("'--for' must be at least 1 s; leave it out for a ban without an end");
-        }
+        var time = lasting("ban", lasting);
         return options.run(paths -> new ServiceOrders(paths, service).ban(node, time));
     }
 
@@ -202,9 +247,17 @@ public final class ServiceCommand {
 
     @Command(name = "pause", description = "Leave a service, or one of its resources, unchecked.")
     int pause(@Mixin ChangeOptions options, @Parameters(paramLabel = SERVICE) String service,
-            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource)
-            throws IOException, InterruptedException {
-        return options.run(paths -> new ServiceOrders(paths, service).pause(resource));
+            @Parameters(arity = OPTIONAL, paramLabel = RESOURCE) Optional<String> resource,
+            @Option(names = "--for", paramLabel = "TIME", description = "End the pause after this, such as 2h.")
+            Optional<String> lasting,
+            @Option(names = "--reason", paramLabel = "TEXT", description = "Why; any local user can read it.")
+            Optional<String> reason) throws IOException, InterruptedException {
+        var time = lasting("pause", lasting);
+        String why = reason.orElse("").replaceAll("[\\s\\p{Cntrl}]+", " ").strip();
+        if (why.length() > ServiceOrder.NotePause.LONGEST_REASON) {
+            throw new WrongInput("'--reason' takes at most " + ServiceOrder.NotePause.LONGEST_REASON + " characters");
+        }
+        return options.run(paths -> new ServiceOrders(paths, service).pause(resource, time, why));
     }
 
     @Command(name = "resume", description = "End that pause, and apply the changes that have waited for it.")
@@ -274,13 +327,24 @@ public final class ServiceCommand {
 
     private static int editDisks(ChangeOptions options, String verb, String service, DiskEdit edit)
             throws IOException, InterruptedException {
-        return options.run(paths -> {
-            var active = ActiveConfig.read(paths);
-            var names = StableNames.ofThisNode(active.names().root());
-            var change = new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service), names),
-                    "quorate service " + verb).plan();
-            return change.with(names.effect().and(change.effect()));
-        });
+        return options.run(paths -> planned(paths, verb, service, edit));
+    }
+
+    private static PlannedChange planned(Paths paths, String verb, String service, DiskEdit edit) throws IOException {
+        var active = ActiveConfig.read(paths);
+        var names = StableNames.ofThisNode(active.names().root());
+        var change = new ConfigChange(active, edit.of(new ServiceDrafts(active.draft(), service), names),
+                "quorate service " + verb).plan();
+        return change.with(names.effect().and(change.effect()));
+    }
+
+    private static Duration lasting(String order, Optional<String> text) throws WrongInput {
+        var time = time("--for", text);
+        if (text.isPresent() && (time.isZero() || time.toSeconds() > ServiceOrder.Ban.LONGEST_SECONDS)) {
+            throw new WrongInput("'--for' must be at least 1 s and at most ten years; leave it out for a " + order
+                    + " without an end");
+        }
+        return time;
     }
 
     private static Duration time(String option, Optional<String> text) throws WrongInput {

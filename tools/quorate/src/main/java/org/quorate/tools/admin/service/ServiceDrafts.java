@@ -12,9 +12,8 @@ import java.util.stream.Stream;
 import org.quorate.agents.OcfName;
 import org.quorate.config.edit.NewElement;
 import org.quorate.config.placement.ServiceSettings;
-import org.quorate.config.schema.AttributeRule;
-import org.quorate.config.schema.ResourceType;
-import org.quorate.config.schema.Schema;
+import org.quorate.config.resource.HealthTarget;
+import org.quorate.config.resource.StoppedResource;
 import org.quorate.config.xml.Element;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.tools.admin.change.Draft;
@@ -37,8 +36,12 @@ public record ServiceDrafts(Draft file, String service) {
             if (!List.of(ServiceName.DEFAULT_TYPE, "vm").contains(name.type())) {
                 throw new WrongInput("a service's name has no colon, unless it begins with service: or vm:");
             }
-            draft = draft.edited((edit, _) -> edit.append(Draft.section(edit, "rm"),
-                    NewElement.of(name.type()).with("name", name.name())));
+            var element = NewElement.of(name.type()).with("name", name.name());
+            boolean restarts = words.settings().getOrDefault("recovery", "restart").startsWith("restart")
+                    && !words.settings().containsKey("max_restarts");
+            // Without a limit, a program that is broken on one node would be restarted there for ever.
+            draft = draft.edited((edit, _) -> edit.append(Draft.section(edit, "rm"), !restarts ? element
+                    : element.with("max_restarts", "2").with("restart_expire_time", "600")));
         }
         draft = new ServiceDrafts(draft, service).set(Optional.empty(), words.settings());
         var order = new StartOrder(draft, service).elements();
@@ -86,15 +89,40 @@ public record ServiceDrafts(Draft file, String service) {
     /** Sets attributes of the service or of a resource. An empty value removes one. */
     public Draft set(Optional<String> resource, Map<String, String> settings) throws WrongInput {
         return file.edited((edit, names) -> {
-            var element = resource.isPresent() ? definition(names, resource.get()) : names.service(service);
-            settings.forEach((key, value) -> {
-                if (value.isEmpty()) {
+            for (var setting : settings.entrySet()) {
+                String key = setting.getKey();
+                // A reference has the settings that any resource can have.
+                var element = resource.isEmpty() ? names.service(service)
+                        : key.startsWith("__") ? use(names, resource.get()) : definition(names, resource.get());
+                if (setting.getValue().isEmpty()) {
                     edit.remove(element, key);
                 } else {
-                    edit.set(element, key, value);
+                    edit.set(element, key, resource.isEmpty() && key.equals("depend")
+                            ? withTypes(names, setting.getValue()) : setting.getValue());
                 }
-            });
+            }
         });
+    }
+
+    /** {@code depend} needs the type of each service, which people leave out. A name may contain blanks. */
+    private static String withTypes(Names names, String services) {
+        var words = names.findService(services).isPresent() ? List.of(services)
+                : List.of(services.strip().split("[,\\s]+"));
+        return words.stream().anyMatch(word -> names.findService(word).isEmpty()) ? services : words.stream()
+                .map(word -> Names.nameOf(names.findService(word).orElseThrow()).text())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Keeps one resource stopped while its service runs, or ends that. */
+    Draft stopped(String resource, boolean stopped) throws WrongInput {
+        return set(Optional.of(resource), Map.of(StoppedResource.ATTRIBUTE, stopped ? "1" : ""));
+    }
+
+    /** Whether a word that could name a node names a resource of the service instead. */
+    boolean meansResource(String word) throws WrongInput {
+        var names = file.names();
+        return !names.nodes().contains(word) && resources(names.service(service))
+                .anyMatch(one -> List.of(nameOf(one), one.name() + ":" + nameOf(one)).contains(word));
     }
 
     /** The name of a resource's element, such as {@code fs}. */
@@ -118,6 +146,9 @@ public record ServiceDrafts(Draft file, String service) {
 
     /** Sets the timeout of a resource's action. A virtual machine is its own resource. */
     Draft limit(String resource, ActionLimit limit) throws WrongInput {
+        if (limit.action().equals("health")) {
+            return set(Optional.of(resource), Map.of(HealthTarget.TIMEOUT, Long.toString(limit.seconds())));
+        }
         return file.edited((edit, names) -> {
             var root = names.service(service);
             limit.writeTo(Names.nameOf(root).text().equals(resource) ? root : definition(names, resource), edit);
@@ -205,9 +236,7 @@ public record ServiceDrafts(Draft file, String service) {
     }
 
     private static String nameOf(Element resource) {
-        String key = Schema.type(resource.name()).flatMap(ResourceType::primary).map(AttributeRule::name)
-                .orElse("name");
-        return resource.attribute("ref", resource.attribute(key, ""));
+        return StoppedResource.nameOf(resource);
     }
 
     private static Stream<Element> resources(Element parent) {

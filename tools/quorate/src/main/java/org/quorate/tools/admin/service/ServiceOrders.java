@@ -16,6 +16,7 @@ import org.quorate.protocol.rgmanager.OrderFacts;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.Effect;
@@ -300,7 +301,26 @@ public final class ServiceOrders {
                 + ", and all nodes then refuse any other."));
     }
 
-    PlannedChange pause(Optional<String> resource) throws IOException {
+    PlannedChange reload(Optional<String> resource) throws IOException {
+        if (resource.isPresent()) {
+            new ServiceDrafts(active.draft(), name.text()).use(active.names(), resource.get());
+        }
+        return PlannedChange.of(Effect.NONE.noting(resource.map(one -> one + " of " + name + " is to read its")
+                        .orElse("The units and scripts of " + name + " are to read their") + " files again.")
+                        .touching(Touched.ofServices(List.of(name))),
+                progress -> orders.give(new ServiceOrder.Reload(name, resource.orElse("")), progress));
+    }
+
+    /** A pause with an end, unless that time is zero, and with a reason, unless that is empty. */
+    PlannedChange pause(Optional<String> resource, Duration lasting, String reason) throws IOException {
+        var note = new ServiceOrder.NotePause(name, resource.orElse(""), lasting.toSeconds(), reason);
+        return lasting.isZero() && reason.isEmpty() ? pause(resource) : pause(resource).then(new PlannedChange(
+                Effect.NONE.noting(lasting.isZero() ? "The pause lasts until 'quorate service resume'."
+                        : "The pause ends by itself after " + lasting.toSeconds() + " s."),
+                true, false, progress -> orders.give(note, progress)));
+    }
+
+    private PlannedChange pause(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.UNMANAGE, resource.get());
         }

@@ -15,6 +15,7 @@ import org.quorate.protocol.rgmanager.ResourceFact;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.JsonText;
+import org.quorate.tools.cli.Table;
 import org.quorate.wire.RefusedException;
 import org.quorate.wire.server.StatusSocket;
 import org.quorate.wording.Wording;
@@ -39,14 +40,19 @@ record ResourceRows(List<ResourceFact> all) {
     List<List<String>> rows(ClusterStatus status) {
         var paused = paused(status);
         return all.stream().map(one -> List.of("  ".repeat(one.depth()) + one.name(), one.state().text(),
-                Names.shortName(one.service().text()), one.node(), paused.test(one) ? "paused" : "")).toList();
+                Names.shortName(one.service().text()), one.node(), paused.test(one) ? "paused" : health(one))).toList();
+    }
+
+    private static String health(ResourceFact resource) {
+        return resource.health() == ResourceFact.Health.NONE ? "" : "health check " + resource.health().text()
+                + (resource.answer().isEmpty() ? "" : ": " + Table.printable(resource.answer()));
     }
 
     List<Map<String, Object>> json(ClusterStatus status) {
         var paused = paused(status);
         return all.stream().map(one -> JsonText.object("service", one.service().text(), "name", one.name(),
-                "path", one.path(), "node", one.node(), "state", one.state().text(), "paused", paused.test(one)))
-                .toList();
+                "path", one.path(), "node", one.node(), "state", one.state().text(), "paused", paused.test(one),
+                "health", one.health().text(), "answer", one.answer())).toList();
     }
 
     /** Any pause ends the checks, so the state may be out of date. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.event.read.HistoryReader;
 import org.quorate.system.Paths;
+import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.ClockText;
 import org.quorate.tools.cli.Display;
@@ -17,11 +18,24 @@ import org.quorate.wording.Wording;
  * @param all whether problems and services are listed one by one even if there are many
  * @param resources empty unless they are asked for
  * @param single whether the report has been narrowed to one service
+ * @param description that service's; empty if it has none
  */
 record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, Optional<ResourceRows> resources,
-        boolean single) {
+        boolean single, String description) {
     private static final Duration DAEMON_LIMIT = Duration.ofSeconds(2);
     private static final Duration RECORD_LIMIT = Duration.ofSeconds(1);
+
+    /** A snapshot without a description. */
+    Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, Optional<ResourceRows> resources,
+            boolean single) {
+        this(report, fault, all, resources, single, "");
+    }
+
+    /** This snapshot of one service with that service's description. */
+    Snapshot describedBy(Names names) {
+        return new Snapshot(report, fault, all, resources, single, !single ? "" : names.findService(report.status()
+                .services().getFirst().name()).flatMap(service -> service.attribute("description")).orElse(""));
+    }
 
     /** The state now. */
     static Snapshot read(Paths paths, boolean all, boolean full) {
@@ -39,7 +53,7 @@ record Snapshot(HealthReport report, Optional<LatestFault> fault, boolean all, O
             return this;
         }
         return new Snapshot(new HealthReport(report.status(), report.health().afterFencing(other.get().away()),
-                report.nowMs()), other, all, resources, single);
+                report.nowMs()), other, all, resources, single, description);
     }
 
     /** 0 on a member, whatever the verdict, and otherwise 1. */

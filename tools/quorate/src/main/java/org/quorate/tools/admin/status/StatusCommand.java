@@ -1,10 +1,11 @@
 package org.quorate.tools.admin.status;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.quorate.system.Paths;
-import org.quorate.tools.admin.change.WrongInput;
+import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.Display;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,7 +41,7 @@ public final class StatusCommand implements Callable<Integer> {
     public StatusCommand() {}
 
     @Override
-    public Integer call() throws InterruptedException, WrongInput {
+    public Integer call() throws InterruptedException, IOException {
         var out = spec.commandLine().getOut();
         String shown = "";
         var fault = Optional.<LatestFault>empty();
@@ -49,6 +50,7 @@ public final class StatusCommand implements Callable<Integer> {
             var whole = Snapshot.read(Paths.ofSystem(), all, full || service.isPresent()).orWith(fault);
             fault = whole.fault();
             var snapshot = service.isPresent() ? new OneService(whole).of(service.get()) : whole;
+            snapshot = snapshot.single() ? snapshot.describedBy(Names.ofActive(Paths.ofSystem())) : snapshot;
             String text = json ? snapshot.json() : snapshot.text();
             if (!text.equals(shown)) {
                 out.print(watch && !json && Display.isTerminal() ? CLEAR + text

@@ -63,6 +63,9 @@ final class StatusScreen {
         var blocks = new ArrayList<List<String>>();
         blocks.add(headline(alarm ? topics.getFirst().title()
                 : snapshot.single() ? place(status.services().getFirst()) : counts()));
+        if (!snapshot.description().isEmpty()) {
+            blocks.add(paragraph("{0}", Table.printable(snapshot.description())));
+        }
         if (!snapshot.single()) {
             blocks.add(quorum());
             blocks.add(table(StatusTables.NODE_HEAD, tables.nodes()));

@@ -72,7 +72,9 @@ record StatusTables(ClusterStatus status, Health health, ProblemIndex index) {
     }
 
     private String orders(ClusterStatus.Service service) {
-        return Stream.of(index.of(service, ProblemKind.RESOURCE_PAUSED).map(one -> one.resource() + " paused"),
+        return Stream.of(index.of(service, ProblemKind.UNHEALTHY).limit(1).map(_ -> "fails its health check"),
+                        index.of(service, ProblemKind.RESOURCE_STOPPED).map(one -> one.stoppedResource() + " stopped"),
+                        index.of(service, ProblemKind.RESOURCE_PAUSED).map(one -> one.resource() + " paused"),
                         index.of(service, ProblemKind.UPDATE_PENDING).limit(1).map(_ -> "update pending"),
                         index.of(service, ProblemKind.SERVICE_BANNED).map(ban -> "banned from " + ban.node()
                                 + (ProblemIndex.endOf(ban).isEmpty() ? "" : " until " + ProblemIndex.endOf(ban))))

@@ -87,7 +87,7 @@ record Wellness(Paths paths, Journal journal) {
                 // A margin tells of the past, and a drill's own calls may have narrowed it.
                 && !problem.is(ProblemKind.TOKEN_MARGIN, ProblemKind.DISK_MARGIN, ProblemKind.ARBITER_MARGIN,
                         ProblemKind.FENCE_MARGIN, ProblemKind.AGENT_MARGIN)
-                && !(journal.mode().patches() && problem.is(ProblemKind.RELEASE_DIFFERS));
+                && !(journal.mode().patches() && problem.is(ProblemKind.RELEASE_DIFFERS, ProblemKind.FILES_DIFFER));
     }
 
     private static String words(HealthProblem problem) {

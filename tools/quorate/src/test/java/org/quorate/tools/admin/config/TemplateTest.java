@@ -37,6 +37,15 @@ class TemplateTest {
         assertThat(applied(FILE, active.replace("2031", "2029"))).doesNotContain("accepted_warning");
     }
 
+    @Test
+    void aStoppedResourceStaysUnlessTheFileStartsIt() throws WrongInput {
+        String file = FILE.replace("</cluster>", "<rm><service name=\"a\"><fs name=\"b\"/></service></rm></cluster>");
+        String active = file.replace("\"b\"", "\"b\" __stopped=\"1\"");
+
+        assertThat(applied(file, active)).isEqualTo(active);
+        assertThat(applied(active.replace("__stopped=\"1", "__stopped=\"0"), active)).contains("__stopped=\"0\"");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "ISO-8859-1"})
     void aCopyIsAppliedWithoutItsMark(String encoding) throws WrongInput {

@@ -82,7 +82,8 @@ class ServiceDraftsTest {
     void aNewServiceHasItsResourcesNestedInOrder(String words, String expected) throws WrongInput {
         var once = add(of("", "db"), words);
 
-        assertThat(shape(once.names().service("db"))).isEqualTo("service name=db " + expected);
+        assertThat(shape(once.names().service("db"))).isEqualTo("service name=db "
+                + (words.contains("relocate") ? "" : "max_restarts=2 restart_expire_time=600 ") + expected);
         assertThat(add(new ServiceDrafts(once, "db"), words).bytes()).as("a second time").isEqualTo(once.bytes());
     }
 
@@ -96,6 +97,27 @@ class ServiceDraftsTest {
         """)
     void wrongWordsAreRefused(String words, String message) {
         assertThatThrownBy(() -> add(of("", "db"), words)).isInstanceOf(WrongInput.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        web              | service:web
+        'web, q'         | service:web vm:q
+        service:web vm:q | service:web vm:q
+        my shop          | service:my shop
+        wbe              | wbe
+        """)
+    void aDependencyGetsItsType(String typed, String written) throws WrongInput {
+        var draft = of(RM.replace("</rm>", "<vm name='q'/><service name='my shop'/><service name='db'/></rm>"), "db")
+                .set(Optional.empty(), Map.of("depend", typed));
+
+        assertThat(draft.names().service("db").attribute("depend")).contains(written);
+    }
+
+    @Test
+    void aReferenceItselfIsStopped() throws WrongInput {
+        assertThat(shape(of(RM, "web").stopped("10.0.0.1", true).names().service("web")))
+                .contains("ip ref=10.0.0.1 __stopped=1");
     }
 
     @Test

@@ -261,8 +261,9 @@ class StatusScreenTest {
     void showsEachResourceBelowItsParent() {
         var db = ServiceName.parse("db");
         scene.service("db", "started", "n1").resources(Optional.of(new ResourceRows(List.of(
-                new ResourceFact(db, "n1", "fs:a", "fs:a", 0, ResourceFact.State.STARTED, true),
-                new ResourceFact(db, "n1", "fs:a/ip:b", "ip:b", 1, ResourceFact.State.GIVEN_UP, false)))));
+                new ResourceFact(db, "n1", "fs:a", "fs:a", 0, ResourceFact.State.STARTED, true, null, null),
+                new ResourceFact(db, "n1", "fs:a/ip:b", "ip:b", 1, ResourceFact.State.GIVEN_UP, false, null,
+                        null)))));
 
         assertThat(scene.text()).endsWith("""
                 Resource  State     Service  Node  Notes
