@@ -1,10 +1,11 @@
 // The pages and sections whose script is loaded when they are first shown.
-import { type FunctionComponent } from 'preact';
+import { type ComponentProps, type FunctionComponent } from 'preact';
 import { Loaded, useOptional } from '../ui/parts';
 
 const load = () => import('./on-demand');
 
-type Name = keyof Awaited<ReturnType<typeof load>>;
+type Parts = Awaited<ReturnType<typeof load>>;
+type Name = keyof Parts;
 
 export const onDemand = (name: Name) => () => (
   <Loaded from={load}>
@@ -16,7 +17,7 @@ export const onDemand = (name: Name) => () => (
 );
 
 /** A section that its page can do without. */
-export function Later({ part, name = '' }: { part: Name; name?: string }) {
-  const View = useOptional(load, part)?.[part] as FunctionComponent<{ name: string }> | undefined;
-  return View ? <View name={name} /> : null;
+export function Later<N extends Name>({ part, ...props }: { part: N } & ComponentProps<Parts[N]>) {
+  const View = useOptional(load, part)?.[part] as FunctionComponent | undefined;
+  return View ? <View {...props} /> : null;
 }

@@ -4,6 +4,7 @@ export { Activity, ServiceHistory } from './activity';
 export { Certificate } from './certificate';
 export { Quorum, Resources, Settings } from './configuration';
 export { Drills } from './drills';
+export { HealthChecks } from './health-checks';
 export { LatestFault } from './incident';
 export { Logs } from './logs';
 export { Margins } from './margins';

@@ -140,6 +140,7 @@ function ServiceDetail({ element }: { element: Tree }) {
           <Facts rows={why.resources.map((one) => [one.path, <State word={one.state} />])} />
         </Section>
       )}
+      {why && state !== 'unknown' && <Later part="HealthChecks" resources={why.resources} />}
       <Instances service={fullName(element)} />
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}

@@ -121,7 +121,9 @@ public final class StatusWatch implements Closeable {
             var decisions = why.decisions().stream().map(one -> new Decision(one.number(), one.when(), one.node(),
                     one.what(), scrub.apply(one.why()), one.restarts())).toList();
             return new Explanation(why.record(), why.ready(), why.locked(), why.policy(), why.nodes(), decisions,
-                    scrub.apply(why.waitsFor()), why.resources());
+                    scrub.apply(why.waitsFor()), why.resources().stream().map(one ->
+                            new Explanation.Resource(one.path(), one.state(), one.health(), scrub.apply(one.answer())))
+                            .toList());
         } catch (RefusedException | IllegalArgumentException unknown) {
             throw ApiException.notFound("service " + service);
         }

@@ -2,6 +2,7 @@ package org.quorate.conga.ricci;
 
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.quorate.conga.audit.AuditLog;
 import org.quorate.conga.command.AwaitedCalls;
@@ -25,6 +26,12 @@ import org.quorate.conga.security.Identity;
 import org.quorate.health.read.MarginsReader;
 import org.quorate.margin.Margins;
 import org.quorate.prediction.Question;
+import org.quorate.protocol.LocalDaemon;
+import org.quorate.protocol.rgmanager.ResourceFact;
+import org.quorate.protocol.rgmanager.RgProtocol;
+import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.RgRequest;
+import org.quorate.wire.RefusedException;
 
 /** ricci's JSON routes, and the check of the caller's certificate before each. */
 final class AgentApi implements Router.Endpoint {
@@ -51,7 +58,8 @@ final class AgentApi implements Router.Endpoint {
                 call -> node.status().poll(call.parameter("tag"), call.parameter("patch").equals("true")));
         router.add("GET", V1 + "explain", Access.READ, call -> node.status().explain(call.parameter("service")));
         router.action("GET", "/metrics", Access.READ, call -> call.send(200, PrometheusTextFormatWriter.CONTENT_TYPE,
-                Metrics.text(Metrics.of(node.status().readPredicted(), node.status().links(), margins()))));
+                Metrics.text(Metrics.of(node.status().readPredicted(), node.status().links(), margins(),
+                        resources()))));
         router.add("GET", V1 + "inventory", Access.READ, _ -> Inventory.of(node.paths(), node.tasks().packageSets()));
         router.add("POST", V1 + "names", Access.FULL, call -> call.body(NameQuery.class).answer());
         router.add("GET", V1 + "log", Access.FULL, _ -> node.log());
@@ -88,6 +96,17 @@ final class AgentApi implements Router.Endpoint {
             return new MarginsReader(node.paths(), "ricci").readBrief(Metrics.MARGINS_OF_KIND);
         } catch (IOException silent) {
             return Margins.NONE;
+        }
+    }
+
+    /** So is a silent rgmanager. */
+    private List<ResourceFact> resources() {
+        try {
+            return new LocalDaemon<>(node.paths().socket("rgmanager"), RgProtocol.LOCAL, "ricci")
+                    .ask(new RgRequest.ResourcesQuery(), Duration.ofSeconds(1)).map(RgReply.Resources::all)
+                    .orElse(List.of());
+        } catch (IOException | RefusedException silent) {
+            return List.of();
         }
     }
 

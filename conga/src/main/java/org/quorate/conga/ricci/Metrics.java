@@ -23,6 +23,7 @@ import org.quorate.health.Survey;
 import org.quorate.margin.Margin;
 import org.quorate.margin.Margins;
 import org.quorate.protocol.cman.CmanReply;
+import org.quorate.protocol.rgmanager.ResourceFact;
 
 /** A node's status as gauges of Prometheus. */
 final class Metrics {
@@ -40,7 +41,8 @@ final class Metrics {
         return out.toByteArray();
     }
 
-    static MetricSnapshots of(NodeStatus status, List<CmanReply.Node> linked, Margins margins) {
+    static MetricSnapshots of(NodeStatus status, List<CmanReply.Node> linked, Margins margins,
+            List<ResourceFact> resources) {
         var out = new Metrics();
         out.gauge("member", "Whether this node is a member.", bit(status.member()));
         out.gauge("quorate", "Whether this node's partition is quorate.", bit(status.quorum().quorate()));
@@ -57,6 +59,10 @@ final class Metrics {
                 one -> Labels.of("service", one.name(), "state", status.stateOf(one), "owner", one.owner()), _ -> 1);
         out.gauges("service_restarts", "Restarts by recovery.", status.services(),
                 one -> Labels.of("service", one.name()), ClusterStatus.Service::restarts);
+        out.gauges("health_check_passes", "Whether the last health check of a resource on this node has passed.",
+                resources.stream().filter(one -> one.health() != ResourceFact.Health.NONE).toList(),
+                one -> Labels.of("service", one.service().text(), "resource", one.name()),
+                one -> bit(one.health() == ResourceFact.Health.PASSES));
         out.instances(status.instances());
         out.gauges("fence_tested_timestamp_seconds", "When the oldest of the latest tests of fence devices was made.",
                 Stream.of(status.evidence().fenceTestedMs()).filter(ms -> ms > 0).toList(), _ -> Labels.EMPTY,

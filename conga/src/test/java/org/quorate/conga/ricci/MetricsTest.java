@@ -25,6 +25,8 @@ import org.quorate.margin.Margins;
 import org.quorate.margin.Timed;
 import org.quorate.protocol.cman.CmanReply;
 import org.quorate.protocol.cman.Link;
+import org.quorate.protocol.rgmanager.ResourceFact;
+import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.testing.SourceTree;
 
 class MetricsTest {
@@ -36,7 +38,7 @@ class MetricsTest {
     }
 
     static String text(NodeStatus status, List<CmanReply.Node> linked, Margins margins) throws IOException {
-        return new String(Metrics.text(Metrics.of(status, linked, margins)), UTF_8);
+        return new String(Metrics.text(Metrics.of(status, linked, margins, List.of())), UTF_8);
     }
 
     @Test
@@ -77,9 +79,21 @@ class MetricsTest {
     }
 
     @Test
+    void onlyAResourceWithAHealthCheckHasItsGauge() throws IOException {
+        var resources = Stream.of(ResourceFact.Health.values()).map(health -> new ResourceFact(ServiceName.parse("web"),
+                "n1", "", health.text(), 0, ResourceFact.State.STARTED, false, health, "")).toList();
+
+        assertThat(new String(Metrics.text(Metrics.of(STATUS, List.of(), Margins.NONE, resources)), UTF_8).lines())
+                .filteredOn(line -> line.startsWith("quorate_health_check")).containsExactly(
+                        "quorate_health_check_passes{resource=\"fails\",service=\"service:web\"} 0.0",
+                        "quorate_health_check_passes{resource=\"passes\",service=\"service:web\"} 1.0",
+                        "quorate_health_check_passes{resource=\"wavers\",service=\"service:web\"} 0.0");
+    }
+
+    @Test
     void guideAndAlertRulesNameTheseMetrics() throws IOException {
-        var names = Metrics.of(STATUS, List.of(), Margins.NONE).stream().map(one -> one.getMetadata().getName())
-                .collect(Collectors.toSet());
+        var names = Metrics.of(STATUS, List.of(), Margins.NONE, List.of()).stream()
+                .map(one -> one.getMetadata().getName()).collect(Collectors.toSet());
         assertThat(names(Files.readString(SourceTree.at("docs/metrics.md")))).isEqualTo(names);
         assertThat(names(Files.readString(SourceTree.at("docs/prometheus-alerts.yml")))).isSubsetOf(names);
         assertThat(names(Files.readString(SourceTree.at("docs/grafana.json")))).isSubsetOf(names);
