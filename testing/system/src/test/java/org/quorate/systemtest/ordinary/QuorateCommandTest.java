@@ -80,6 +80,23 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    void aFailedHealthCheckRestartsItsServiceAndNamedFilesAreCopied() {
+        cluster.nodes().forEach(node -> sh(node, "echo old > /etc/app.conf"));
+        exits(0, "quorate service add app script name=app file=/etc/app __files=/etc/app.conf"
+                + " __health='/usr/bin/test ! -s /run/app' __health_interval=1");
+        var owner = cluster.nodes().stream().filter(node -> NodeFiles.exists(node, "run/app")).findFirst()
+                .orElseThrow();
+
+        sh(owner, "echo hangs > /run/app");
+        cluster.await("the restart", () -> owner.run("sh", "-c", "[ -e /run/app ] && [ ! -s /run/app ]").success());
+
+        assertThat(exits(0, "echo new > /etc/app.conf; quorate status app"))
+                .contains("the health check of script:app fails: exit status 1", "Files of app differ");
+        assertThat(exits(0, "quorate service sync app && quorate service clear app")).contains("replace /etc/app.conf");
+        assertThat(cluster.nodes()).map(node -> NodeFiles.text(node, "etc/app.conf")).containsOnly("new\n");
+    }
+
+    @Test
     void aPausedDependentIsNamedAndADeadProgramIsFoundAtOnce() {
         exits(0, ADD_FOLLOWER + " && quorate service pause app");
         assertThat(exits(4, "quorate service stop shop -n")).contains("service:app is paused", "without service:shop");
