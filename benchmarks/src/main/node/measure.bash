@@ -1,4 +1,4 @@
-# What is measured on the node itself; run there by src/main/sh/node.sh. Words: start commands memory idle.
+# What is measured on the node itself; run there by src/main/sh/node.sh. Words: start commands memory idle health.
 # Times are in milliseconds; of several runs the median is told, and the least and greatest beside it.
 export LC_ALL=C
 daemons='ccsd cmand fenced dlmd rgmanager'
@@ -99,9 +99,51 @@ idle() {
     awk '{ l += $2 } END { printf "  %-28s %7.2f\n", "all", l }' "$results/idle"
 }
 
+# load_of NAME PID: after a minute in which the JVM compiles.
+load_of() {
+    local before
+    sleep 60
+    before=$(ticks "$2")
+    sleep "$SECONDS_IDLE"
+    awk -v name="$1" -v t=$(($(ticks "$2") - before)) -v s="$SECONDS_IDLE" -v hz="$(getconf CLK_TCK)" \
+        'BEGIN { printf "  %-28s %7.2f\n", name, 100 * t / hz / s }'
+}
+
+# checked_services TARGET: 1,000 resources whose agents are hardly ever asked.
+checked_services() {
+    local n
+    for n in {1..1000}; do
+        ((n % 50 != 1)) || echo "<service name=\"s$n\">"
+        ln -sf /bin/true "/etc/init.d/true$n"
+        echo "<script name=\"r$n\" file=\"/etc/init.d/true$n\" __health=\"$1\">"
+        echo '<action name="status" depth="*" interval="1h"/></script>'
+        ((n % 50 != 0)) || echo '</service>'
+    done
+}
+
+health() {
+    local scheme
+    echo "1,000 checks of an nginx on this node, every 3 s, % of a core over $SECONDS_IDLE s"
+    nginx -e "$results/nginx.log" -g "pid $results/nginx.pid;" -c /dev/stdin <<< 'events { worker_connections 4000; }
+        http { access_log off; server { listen 127.0.0.1:8080 backlog=4000; return 200 ok; } }' || exit 1
+    running || start_all
+    for scheme in http tcp; do
+        checked_services "$scheme://127.0.0.1:8080/" > "$results/services"
+        sed -e '/<service name="s1">/,/<\/rm>/{/<\/rm>/!d}' -e "/<service name=\"stamp\"/r $results/services" \
+            /etc/cluster/cluster.conf > "$results/next.conf"
+        quietly quorate config apply --yes "$results/next.conf"
+        until [ "$(quorate status --full | grep -c 'health check passes')" = 1000 ]; do sleep 5; done
+        load_of "rgmanager, $scheme" "$(pid_of rgmanager)"
+    done
+    stop_all
+    haproxy -D -p "$results/haproxy.pid" -f <(printf '%s\n' 'backend all' 'option httpchk' 'timeout connect 3s' \
+        'timeout server 3s' 'server-template s 1000 127.0.0.1:8080 check inter 3s') || exit 1
+    load_of 'HAProxy, http' "$(cat "$results/haproxy.pid")"
+}
+
 for word; do
     case $word in
-        start) start ;;
+        start | health) $word ;;
         commands | memory | idle)
             running || { start_all; sleep 20; }     # what a start leaves behind is given back by then
             $word

@@ -1,7 +1,7 @@
 #!/bin/bash
-# a lone quorate node with one service: start, commands, memory, idle (its load)
+# a lone quorate node with one service: start, commands, memory, idle (its load), health (the load of its checks)
 #
-#   node.sh SOURCE-TREE INSTALLED-TREE [start|commands|memory|idle]...      all without a word
+#   node.sh SOURCE-TREE INSTALLED-TREE [start|commands|memory|idle|health]...      without a word all but the last
 #
 # Environment: ROUNDS of each start (5) and command (20), SECONDS_IDLE (60).
 set -eu
