@@ -31,6 +31,8 @@ final class Trio implements AutoCloseable {
     private static final String WORKERS =
             "web db app log mail cold alone again away off parts extra fresh a b placed lead leader follower";
     private static final Duration SETTLING = Duration.ofSeconds(90);
+    /** Fifteen JVMs start at once, on two cores that other tests use too. */
+    private static final Duration BOOTING = Duration.ofMinutes(4);
     private static final Duration LOOK = Duration.ofMillis(100);
     private static final Pattern VERSION = Pattern.compile("config_version=\"(\\d+)\"");
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -151,7 +153,7 @@ final class Trio implements AutoCloseable {
 
     /** Waits until all nodes are members, their managers take part, and no service is on its way. */
     void settle() {
-        await("three members", this::isSettled);
+        Polling.await("three members", BOOTING, LOOK).until(this::isSettled);
     }
 
     boolean isSettled() {
