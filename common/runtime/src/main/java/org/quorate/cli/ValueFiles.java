@@ -3,10 +3,12 @@ package org.quorate.cli;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.quorate.config.resource.FileValue;
+import org.slf4j.LoggerFactory;
 
 /** Reads the parameters that are {@link FileValue}s, anew for each call of an agent. Any thread may ask. */
 public final class ValueFiles {
@@ -24,7 +26,11 @@ public final class ValueFiles {
 
     private String read(String path, Consumer<String> unreadable) {
         try {
-            last.put(path, PasswordFile.read(Path.of(path), "a parameter", _ -> { }).replace('\0', ' '));
+            var doubts = new ArrayList<String>();
+            String value = PasswordFile.read(Path.of(path), "a parameter", doubts::add).replace('\0', ' ');
+            if (!value.equals(last.put(path, value))) {
+                doubts.forEach(doubt -> LoggerFactory.getLogger(ValueFiles.class).warn("{}", doubt));
+            }
         } catch (IOException | InvalidPathException failed) {
             unreadable.accept(failed.getMessage());
         }

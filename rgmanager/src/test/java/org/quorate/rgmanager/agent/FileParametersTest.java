@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cli.ValueFiles;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.state.ServicesEvent.AgentEnded;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
@@ -65,6 +66,25 @@ class FileParametersTest {
             assertThat(run("status").output()).contains("is refused").doesNotContain("cret");
             await().untilAsserted(() -> assertThat(List.copyOf(log.list).toString()).contains("is refused"));
             assertThat(List.copyOf(log.list).toString()).doesNotContain("cret");
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+    }
+
+    @Test
+    void furtherLinesAreIgnoredWithOneWarning() throws IOException {
+        Files.writeString(folder.resolve("word"), "s3 $(cret\nolder\n");
+        var log = new ListAppender<ILoggingEvent>();
+        var logger = (Logger) LoggerFactory.getLogger(ValueFiles.class);
+        logger.setLevel(Level.WARN);
+        logger.addAppender(log);
+        log.start();
+
+        try {
+            assertThat(run("start").exitCode()).isZero();
+            run("stop");
+            assertThat(log.list).singleElement().asString().contains("word:1:", "the others are ignored");
         } finally {
             logger.detachAppender(log);
             logger.setLevel(null);
