@@ -28,6 +28,18 @@ class FileParametersTest {
     @TempDir
     private Path folder;
     private AgentRuns agents;
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private final List<Logger> loggers = List.of((Logger) LoggerFactory.getLogger(AgentRuns.class),
+            (Logger) LoggerFactory.getLogger(ValueFiles.class));
+
+    @BeforeEach
+    void listen() {
+        log.start();
+        for (var logger : loggers) {
+            logger.setLevel(Level.INFO);
+            logger.addAppender(log);
+        }
+    }
 
     @BeforeEach
     void installAgent() throws IOException {
@@ -43,6 +55,10 @@ class FileParametersTest {
     @AfterEach
     void close() {
         agents.close();
+        for (var logger : loggers) {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
     }
 
     private AgentEnded run(String operation) {
@@ -55,40 +71,20 @@ class FileParametersTest {
     @Test
     void theAgentGetsTheValueAndNobodyElseDoes() throws IOException {
         Files.writeString(folder.resolve("word"), "\ufeffs3 $(cret\r\n");
-        var log = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(AgentRuns.class);
-        logger.setLevel(Level.INFO);
-        logger.addAppender(log);
-        log.start();
 
-        try {
-            assertThat(run("start").exitCode()).isZero();
-            assertThat(run("status").output()).contains("is refused").doesNotContain("cret");
-            await().untilAsserted(() -> assertThat(List.copyOf(log.list).toString()).contains("is refused"));
-            assertThat(List.copyOf(log.list).toString()).doesNotContain("cret");
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(null);
-        }
+        assertThat(run("start").exitCode()).isZero();
+        assertThat(run("status").output()).contains("is refused").doesNotContain("cret");
+        await().untilAsserted(() -> assertThat(List.copyOf(log.list).toString()).contains("is refused"));
+        assertThat(List.copyOf(log.list).toString()).doesNotContain("cret");
     }
 
     @Test
     void furtherLinesAreIgnoredWithOneWarning() throws IOException {
         Files.writeString(folder.resolve("word"), "s3 $(cret\nolder\n");
-        var log = new ListAppender<ILoggingEvent>();
-        var logger = (Logger) LoggerFactory.getLogger(ValueFiles.class);
-        logger.setLevel(Level.WARN);
-        logger.addAppender(log);
-        log.start();
 
-        try {
-            assertThat(run("start").exitCode()).isZero();
-            run("stop");
-            assertThat(log.list).singleElement().asString().contains("word:1:", "the others are ignored");
-        } finally {
-            logger.detachAppender(log);
-            logger.setLevel(null);
-        }
+        assertThat(run("start").exitCode()).isZero();
+        run("stop");
+        assertThat(log.list).singleElement().asString().contains("word:1:", "the others are ignored");
     }
 
     @Test
