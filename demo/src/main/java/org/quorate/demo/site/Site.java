@@ -80,7 +80,7 @@ public final class Site implements AutoCloseable {
         List<String> command = new ArrayList<>(java(BladeCenter.class));
         command.addAll(List.of("23", "USERID", "PASSW0RD", "/run/quorate-site/ground/AMM/log"));
         this.blades.values().stream().map(Blade::name).forEach(command::add);
-        String said = module.start(command.toArray(String[]::new)).inputReader().readLine();
+        String said = module.startDetached(command.toArray(String[]::new)).inputReader().readLine();
         if (!"ready".equals(said)) {
             throw new IOException("the management module does not start: it says " + said);
         }

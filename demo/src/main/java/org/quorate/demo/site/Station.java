@@ -25,6 +25,11 @@ public final class Station {
         return new ProcessBuilder(asking(command)).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     }
 
+    /** The same for a command that outlives this program. It must not keep this program's output open. */
+    Process startDetached(String... command) throws IOException {
+        return new ProcessBuilder(asking(command)).redirectErrorStream(true).start();
+    }
+
     /** The command line that runs a command at it. */
     List<String> asking(String... command) {
         return ground.asking(Stream.concat(Stream.of("at", name), Stream.of(command)).toArray(String[]::new));
