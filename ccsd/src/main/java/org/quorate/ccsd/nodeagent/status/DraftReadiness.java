@@ -12,6 +12,7 @@ import org.quorate.agents.Additions;
 import org.quorate.agents.Inspection;
 import org.quorate.agents.MissingPrograms;
 import org.quorate.agents.NotifyPrograms;
+import org.quorate.agents.files.FileRoots;
 import org.quorate.agents.ready.AgentReadiness;
 import org.quorate.ccsd.file.Document;
 import org.quorate.ccsd.nodeagent.TimedRound;
@@ -95,9 +96,17 @@ record DraftReadiness(Paths paths, String node, MissingPrograms programs, AgentR
                 // Without the service, so that renaming it does not make the mistake new.
                 found.essentials().stream().map(one -> new DraftTest.Fault("", "on " + node + ", " + one.what(), false,
                         false, true)),
+                missingInputs(config),
                 new NotifyPrograms(paths.root()).missing(config.root()).stream()
                         .map(what -> fault("", node + " has no " + what, false)),
                 found.fencing().stream().map(one -> fault("", one.why(), false))).flatMap(some -> some).distinct();
+    }
+
+    private Stream<DraftTest.Fault> missingInputs(ClusterConfig config) {
+        var roots = new FileRoots(config.root(), paths);
+        return ServiceSettings.allOf(config.root()).values().stream().filter(service -> roots.concern(service, node))
+                .flatMap(service -> roots.missingInputs(service).stream()
+                        .map(what -> fault(service.name(), node + " has no " + what, false)));
     }
 
     private static DraftTest.Fault fault(String service, String line, boolean blocksStart) {

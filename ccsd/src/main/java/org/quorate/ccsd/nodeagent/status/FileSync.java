@@ -5,6 +5,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -56,8 +57,13 @@ public final class FileSync {
         var roots = new FileRoots(config.root(), paths);
         var nodes = config.nodeNames().stream().sorted().filter(node -> service(query.service())
                 .filter(service -> roots.concern(service, node)).isPresent()).toList();
-        var answers = new TimedRound(LIMIT).ofEach(nodes.stream().filter(members::contains).toList(),
-                node -> node.equals(self) ? own(query) : peers.ask(node, query, LIMIT));
+        var own = new TimedRound(LIMIT).ofEach(List.of(self), _ -> own(query)).getOrDefault(self, Optional.empty());
+        var offer = new MemberRequest.FilesQuery(query.service(), FileCopies.samples(own.stream()
+                .flatMap(lists -> lists.members().getFirst().files().stream()).toList()));
+        var answers = new HashMap<>(new TimedRound(LIMIT).ofEach(nodes.stream()
+                .filter(node -> members.contains(node) && !node.equals(self)).toList(),
+                node -> peers.ask(node, offer, LIMIT)));
+        answers.put(self, own);
         return new FileLists(nodes.stream().flatMap(node -> answers.getOrDefault(node, Optional.empty())
                 .map(FileLists::members).orElse(List.of(FileList.leftOut(node, members.contains(node)
                         ? "its ccsd does not answer, or is of an older release" : "it is not in the cluster")))
@@ -68,6 +74,7 @@ public final class FileSync {
     public FileLists own(MemberRequest.FilesQuery query) {
         try {
             var copies = copiesOf(query.service());
+            copies.requirePlaceFor(query.offered());
             var files = new ArrayList<ServiceFile>();
             for (var root : copies.allowed()) {
                 files.addAll(new FileLister().list(copies.roots(), root));

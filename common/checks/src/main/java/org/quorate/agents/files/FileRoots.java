@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agents.ClusterMounts;
 import org.quorate.agents.RmIndex;
@@ -52,18 +53,43 @@ public final class FileRoots {
 
     /** The roots of a service, none of which lies in another. */
     public List<Root> of(ServiceSettings service) {
-        var all = ServiceSettings.subtree(service.use()).flatMap(use -> Stream.of(use, index.definition(use)))
-                .flatMap(this::of).filter(root -> NamedFiles.fault(root.path().toString()).isEmpty())
+        var all = resourcesOf(service).flatMap(this::of)
+                .filter(root -> NamedFiles.fault(root.path().toString()).isEmpty())
                 .filter(root -> !mounts.cover(root.path())).distinct()
                 .sorted(Comparator.comparing(Root::path).thenComparing(Root::reason)).toList();
         return all.stream().filter(root -> all.stream().filter(other -> root.path().startsWith(other.path()))
                 .findFirst().orElseThrow().equals(root)).toList();
     }
 
+    /** The programs of a service's health checks, and the files of its values, that this node lacks. */
+    public List<String> missingInputs(ServiceSettings service) {
+        return Stream.concat(lacking(resourcesOf(service).flatMap(FileRoots::healthProgram), Files::isExecutable)
+                        .map(path -> "program " + path),
+                lacking(resourcesOf(service).flatMap(FileRoots::valueFiles), Files::exists)
+                        .map(path -> "file " + path)).toList();
+    }
+
+    private Stream<Path> lacking(Stream<String> named, Predicate<Path> isThere) {
+        return roots(named, Reason.NAMED).map(Root::path).distinct()
+                .filter(path -> !mounts.cover(path) && !isThere.test(placeOf(path)));
+    }
+
+    private Stream<Element> resourcesOf(ServiceSettings service) {
+        return ServiceSettings.subtree(service.use()).flatMap(use -> Stream.of(use, index.definition(use)));
+    }
+
+    private static Stream<String> healthProgram(Element resource) {
+        return resource.attribute(HealthTarget.ATTRIBUTE).flatMap(HealthTarget::parse).stream()
+                .flatMap(one -> one instanceof HealthTarget.Program own ? Stream.of(own.path()) : Stream.empty());
+    }
+
+    private static Stream<String> valueFiles(Element resource) {
+        return resource.attributes().stream().flatMap(one -> FileValue.pathIn(one.value()).stream());
+    }
+
     private Stream<Root> of(Element resource) {
-        var program = resource.attribute(HealthTarget.ATTRIBUTE).map(String::strip).stream()
-                .map(command -> command.split("\\s", 2)[0]).filter(path -> !path.matches("(/usr)?/s?bin/.*"));
-        var values = resource.attributes().stream().flatMap(one -> FileValue.pathIn(one.value()).stream());
+        var program = healthProgram(resource).filter(path -> !path.matches("(/usr)?/s?bin/.*"));
+        var values = valueFiles(resource);
         var script = resource.attribute("file").filter(_ -> resource.name().equals("script")).stream();
         var units = resource.attribute("unit").filter(unit -> resource.name().equals("systemd") && !unit.contains("/"))
                 .map(unit -> unit.contains(".") ? unit : unit + ".service").stream().flatMap(this::ofUnit);

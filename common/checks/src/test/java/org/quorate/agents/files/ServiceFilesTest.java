@@ -3,6 +3,7 @@ package org.quorate.agents.files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,5 +131,29 @@ class ServiceFilesTest {
 
         assertThatIOException().isThrownBy(() -> copies("b").write(job, copies("a").read(job)))
                 .withMessageStartingWith("the folder /opt is missing");
+    }
+
+    @Test
+    void aMissingFolderOrOwnerIsFoundBeforeAnyCopy() throws IOException {
+        put("a/etc/app/one", "");
+        put("a/etc/app/two", "");
+        put("a/opt/job", "");
+        put("b/etc/other", "");
+        var samples = FileCopies.samples(list("a"));
+        var foreign = new ServiceFile("/etc/app/new/key", ServiceFile.Kind.FILE, "", 0600, "no-such-user", "root");
+
+        assertThat(samples).map(ServiceFile::path).containsExactly("/etc/app", "/opt/job");
+        assertThatThrownBy(() -> copies("b").requirePlaceFor(samples)).hasMessageContaining("/opt is missing");
+        assertThatThrownBy(() -> copies("b").requirePlaceFor(List.of(foreign))).hasMessageContaining("no-such-user");
+    }
+
+    @Test
+    void aMissingHealthProgramOrValueFileIsNamed() throws IOException {
+        assertThat(copies("a").roots().missingInputs(WEB)).containsExactly("program /opt/probe", "file /etc/word");
+        var probe = put("a/opt/probe", "");
+        put("a/etc/word", "");
+        assertThat(copies("a").roots().missingInputs(WEB)).containsExactly("program /opt/probe");
+        Files.setAttribute(probe, "unix:mode", 0700);
+        assertThat(copies("a").roots().missingInputs(WEB)).isEmpty();
     }
 }

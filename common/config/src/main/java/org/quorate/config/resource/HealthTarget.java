@@ -21,7 +21,12 @@ public sealed interface HealthTarget {
     record Port(String host, int port) implements HealthTarget {}
 
     /** It passes with the exit status 0. The path may be followed by arguments, as sh reads them. */
-    record Program(String command) implements HealthTarget {}
+    record Program(String command) implements HealthTarget {
+        /** The path without the arguments. */
+        public String path() {
+            return command.split("[\\s;&|<>]", 2)[0];
+        }
+    }
 
     /** Whether it may ask this IP address. Any name but {@code localhost} may stand for it. */
     default boolean mayAsk(String address) {

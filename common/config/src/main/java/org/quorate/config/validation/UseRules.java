@@ -3,6 +3,7 @@ package org.quorate.config.validation;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.quorate.config.edit.Outline;
 import org.quorate.config.placement.ServiceSettings;
 import org.quorate.config.resource.FileValue;
@@ -32,6 +33,10 @@ record UseRules(Problems problems) {
                         "use " + HealthTarget.FORMS + ", without a user's name in an address");
             }
         });
+        Stream.of("__health_interval", HealthTarget.TIMEOUT, "__health_patience")
+                .filter(name -> use.attribute(name, "").strip().matches("(0+[smhdSMHD]?)+"))
+                .forEach(name -> problems.error(use, "health-time", name + " of " + subject + " is 0",
+                        "give at least 1 s, or remove it for the default"));
         NamedFiles.of(use).forEach(path -> NamedFiles.fault(path).ifPresent(fault -> problems.error(use, "files-path",
                 Problem.quoted(path) + " in " + NamedFiles.ATTRIBUTE + " of " + subject + " " + fault,
                 "name the application's own files or folders, with blanks between them")));

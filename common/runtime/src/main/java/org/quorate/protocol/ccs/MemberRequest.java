@@ -1,5 +1,6 @@
 package org.quorate.protocol.ccs;
 
+import java.util.List;
 import java.util.Map;
 import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.wire.Asks;
@@ -27,8 +28,13 @@ public sealed interface MemberRequest extends CcsRequest, CcsPeerRequest {
     /** Asks for the states of the resources. */
     record ResourcesQuery() implements MemberRequest, Asks<MemberReply.Resources> {}
 
-    /** Asks for the files of a service that can be copied. */
-    record FilesQuery(String service) implements MemberRequest, Asks<MemberReply.FileLists> {}
+    /**
+     * Asks for the files of a service that can be copied.
+     *
+     * @param offered samples of the sender's files. A node that could not take them answers with the reason
+     */
+    record FilesQuery(String service, List<ServiceFile> offered) implements MemberRequest,
+            Asks<MemberReply.FileLists> {}
 
     /** Asks the rgmanager of the named node whether a change has settled. */
     record ChangeQuery(String node, Touched touched, long ageMillis) implements MemberRequest,

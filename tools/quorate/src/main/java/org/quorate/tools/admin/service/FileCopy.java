@@ -34,7 +34,7 @@ record FileCopy(Paths paths, String service) {
     record Step(String node, String verb, ServiceFile file) {}
 
     PlannedChange plan(String self) throws IOException {
-        return plan(self, ask(new MemberRequest.FilesQuery(service)).members());
+        return plan(self, ask(new MemberRequest.FilesQuery(service, List.of())).members());
     }
 
     PlannedChange plan(String self, List<FileList> listed) throws IOException {
