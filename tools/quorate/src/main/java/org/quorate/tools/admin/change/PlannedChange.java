@@ -13,11 +13,11 @@ import org.quorate.tools.admin.remote.NodeShell;
  * @param changes whether the cluster is another afterwards
  * @param settles whether the local rgmanager can be asked afterwards if the cluster has settled
  * @param undo    empty if no single command takes it back
- * @param goal    of a change that starts or moves one service
+ * @param goal    of a change that starts, moves or stops one service
  */
 public record PlannedChange(Effect effect, boolean changes, boolean settles, Action action, Optional<Undo> undo,
         Goal goal) {
-    /** The place where a service is to run. A cluster also settles with the service elsewhere, if a node fails. */
+    /** What is to become of a service. A cluster also settles otherwise, after a failure or a colleague's order. */
     @FunctionalInterface
     public interface Goal {
         /** That of any other change. */

@@ -91,8 +91,8 @@ public final class ServiceCommand {
 
     @Command(name = "set", description = "Change settings of a service, or of one of its resources.")
     int set(@Mixin ChangeOptions options, @Parameters(index = "0", paramLabel = SERVICE) String service,
-            @Parameters(index = "1..*", arity = "1..*", paramLabel = "[RESOURCE] KEY=VALUE",
-                    description = "An empty value removes a setting.") List<String> words,
+            @Parameters(index = "1..*", arity = "0..*", paramLabel = "[RESOURCE] KEY=VALUE",
+                    description = "An empty value removes a setting.") List<String> given,
             @Option(names = "--check", paramLabel = "TIME", description = "How often the resource is checked.")
             Optional<String> check,
             @Option(names = "--limit", paramLabel = "ACTION=TIME", description = "The timeout of one of its actions.")
@@ -101,11 +101,15 @@ public final class ServiceCommand {
                     + " or tcp:// address, or a program's path.") Optional<String> health,
             @Option(names = "--files", paramLabel = "PATHS", description = "Its files and folders that must be the"
                     + " same on all nodes.") Optional<String> files) throws IOException, InterruptedException {
-        var resource = Optional.of(words.getFirst()).filter(word -> !Settings.isOne(word));
+        var words = given == null ? List.<String>of() : given;
+        var resource = words.stream().findFirst().filter(word -> !Settings.isOne(word));
         var settings = Settings.parse(words.subList(resource.isPresent() ? 1 : 0, words.size()));
-        if (Stream.of(check, limit, health, files).anyMatch(Optional::isPresent) ? resource.isEmpty()
-                : settings.isEmpty()) {
+        boolean ofResource = Stream.of(check, limit, health, files).anyMatch(Optional::isPresent);
+        if (!ofResource && settings.isEmpty()) {
             throw new WrongInput("give KEY=VALUE, or a resource and --check, --limit, --health or --files");
+        } else if (ofResource && resource.isEmpty()) {
+            throw new WrongInput("--check, --limit, --health and --files are for one resource; name it after the"
+                    + " service. 'quorate status " + service + "' lists its resources");
         }
         health.ifPresent(target -> settings.put(HealthTarget.ATTRIBUTE, target.strip()));
         files.ifPresent(named -> settings.put(NamedFiles.ATTRIBUTE, named.strip()));

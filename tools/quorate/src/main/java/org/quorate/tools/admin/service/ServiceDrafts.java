@@ -105,12 +105,18 @@ public record ServiceDrafts(Draft file, String service) {
     }
 
     /** {@code depend} needs the type of each service, which people leave out. A name may contain blanks. */
-    private static String withTypes(Names names, String services) {
+    private static String withTypes(Names names, String services) throws WrongInput {
         var words = names.findService(services).isPresent() ? List.of(services)
                 : List.of(services.strip().split("[,\\s]+"));
-        return words.stream().anyMatch(word -> names.findService(word).isEmpty()) ? services : words.stream()
-                .map(word -> Names.nameOf(names.findService(word).orElseThrow()).text())
-                .collect(Collectors.joining(" "));
+        if (services.contains(":") && words.stream().anyMatch(word -> names.findService(word).isEmpty())) {
+            // The validator knows where such names end.
+            return services;
+        }
+        var full = new ArrayList<String>();
+        for (String word : words) {
+            full.add(Names.nameOf(names.service(word)).text());
+        }
+        return String.join(" ", full);
     }
 
     /** Keeps one resource stopped while its service runs, or ends that. */

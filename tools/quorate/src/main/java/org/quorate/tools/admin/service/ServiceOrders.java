@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import org.quorate.config.NodeConfig;
 import org.quorate.health.ClusterStatus;
@@ -74,7 +75,7 @@ public final class ServiceOrders {
                     orders.take(step, progress);
                     progress.println(name + " is stopped, and stays so until 'quorate service start'.");
                 }, Optional.of(new PlannedChange.Undo(List.of("service", "start", Names.shortName(name.text())),
-                        paths -> anew(paths).start(Optional.empty()), false)));
+                        paths -> anew(paths).start(Optional.empty()), false))).aimingAt(stopped());
     }
 
     /** The administrator's word that a service whose stop keeps failing does not run. */
@@ -142,11 +143,20 @@ public final class ServiceOrders {
 
     /** The goal that the service runs, and on this node if one is given. */
     private PlannedChange.Goal runningOn(Optional<String> node) {
+        return goal((one, now) -> now.is(one, ServiceState.STARTED) && node.map(one.owner()::equals).orElse(true));
+    }
+
+    /** The goal that the order to stop still stands. */
+    private PlannedChange.Goal stopped() {
+        return goal((one, _) -> one.isRecordedAs(ServiceState.DISABLED));
+    }
+
+    private PlannedChange.Goal goal(BiPredicate<ClusterStatus.Service, ClusterStatus> reached) {
         return () -> {
             try {
                 var now = active.status();
                 return recordIn(now).filter(_ -> now.servicesKnown()).map(one -> new PlannedChange.Whereabouts(
-                        now.is(one, ServiceState.STARTED) && node.map(one.owner()::equals).orElse(true),
+                        reached.test(one, now),
                         record().map(old -> describe(old, status)).equals(Optional.of(describe(one, now))),
                         isIn(ServiceState.STARTED) && one.isRecordedAs(ServiceState.DISABLED), describe(one, now)));
             } catch (IOException unknown) {
@@ -196,7 +206,12 @@ public final class ServiceOrders {
         return effect.and(new Effect(notes, List.of(), List.of(), !notes.isEmpty()));
     }
 
+    /** A colleague's stop may overtake a restart, and the cluster then settles without the service. */
     PlannedChange restart(Optional<String> resource) throws IOException {
+        return restartOf(resource).aimingAt(runningOn(Optional.empty()));
+    }
+
+    private PlannedChange restartOf(Optional<String> resource) throws IOException {
         if (resource.isPresent()) {
             return ofResource(Plan.Action.RESTART_RESOURCE, resource.get());
         }
@@ -211,7 +226,7 @@ public final class ServiceOrders {
     /** Restarts the instances in turn, and the primary without a switchover. */
     PlannedChange restartInPlace() throws IOException {
         requireInstances("--in-place");
-        return restartInTurn(false, true);
+        return restartInTurn(false, true).aimingAt(runningOn(Optional.empty()));
     }
 
     /** Restarts the instances in turn. */

@@ -105,7 +105,6 @@ class ServiceDraftsTest {
         'web, q'         | service:web vm:q
         service:web vm:q | service:web vm:q
         my shop          | service:my shop
-        wbe              | wbe
         """)
     void aDependencyGetsItsType(String typed, String written) throws WrongInput {
         var draft = of(RM.replace("</rm>", "<vm name='q'/><service name='my shop'/><service name='db'/></rm>"), "db")
@@ -208,5 +207,11 @@ class ServiceDraftsTest {
             drafts = new ServiceDrafts(drafts.limit(resource, ActionLimit.parse(limit)), "web");
         }
         assertThat(shape(drafts.file().names().root())).contains(expected);
+    }
+
+    @Test
+    void aMistypedDependencyIsCorrected() {
+        assertThatThrownBy(() -> of(RM, "web").set(Optional.empty(), Map.of("depend", "wbe")))
+                .hasMessageContaining("did you mean \"web\"?");
     }
 }
