@@ -72,6 +72,9 @@ public final class FileFindings {
                 .and(validation.config()
                         .map(config -> FenceFindings.undeclaredStorage(config, fenceAgents::metadataIfInstalled))
                         .orElse(List.of()))
+                .and(validation.config()
+                        .map(config -> FenceFindings.secondSpellings(config, fenceAgents::metadataIfInstalled))
+                        .orElse(List.of()))
                 .and(file.root().map(root -> EssentialFindings.problems(root, active, EssentialsLookup.ofThisMachine()))
                         .orElse(List.of()));
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.config.ClusterConfig;
@@ -81,6 +82,35 @@ public final class FenceFindings {
             }
         }
         return problems.inOrder();
+    }
+
+    /**
+     * The elements that give one parameter two values under two of its names. The agent gets only the first.
+     *
+     * @param metadata as for {@link #faults}
+     */
+    public static List<Problem> secondSpellings(ClusterConfig config,
+            Function<String, Optional<AgentMetadata>> metadata) {
+        var problems = new Problems();
+        var agents = new HashMap<String, Set<String>>();
+        BiConsumer<Element, String> check = (element, agent) -> secondSpellings(element, agents.computeIfAbsent(agent,
+                name -> metadata.apply(name).orElse(AgentMetadata.NONE).arguments()), problems);
+        config.root().children("fencedevices").flatMap(all -> all.children("fencedevice"))
+                .forEach(device -> check.accept(device, device.attribute("agent", "")));
+        uses(config).forEach(use -> check.accept(use.element(), use.device().agent()));
+        return problems.inOrder();
+    }
+
+    private static void secondSpellings(Element element, Set<String> known, Problems problems) {
+        var firsts = new HashMap<String, Element.Attribute>();
+        for (var one : element.attributes()) {
+            var first = firsts.putIfAbsent(OldSpellings.canonical(OldSpellings.as(one.name(), known)), one);
+            if (first != null && !first.value().equals(one.value())) {
+                problems.warning(element, "fence-parameter-twice", element.name() + " "
+                        + Problem.quoted(element.attribute("name", "")) + " has both " + first.name() + " and "
+                        + one.name(), "they mean the same, and only the first counts; remove one");
+            }
+        }
     }
 
     /** Each plug once, even if a method names it for off and for on. */

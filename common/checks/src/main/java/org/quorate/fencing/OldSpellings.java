@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Names of one and the same argument in different generations of agents. A configuration keeps the name that was right
@@ -36,9 +37,10 @@ public final class OldSpellings {
 
     private OldSpellings() {}
 
-    /** The names that earlier agents had for an argument, and that today's meta-data no longer lists. */
-    public static List<String> formerNames(String name) {
-        return FORMERLY.keySet().stream().filter(old -> FORMERLY.get(old).equals(canonical(name))).sorted().toList();
+    /** The other names under which cluster.conf can set an argument of an agent that knows these. */
+    public static List<String> otherNames(String name, Set<String> known) {
+        return Stream.concat(ALIKE.stream().flatMap(List::stream), FORMERLY.keySet().stream().sorted())
+                .filter(other -> !other.equals(name) && canonical(as(other, known)).equals(canonical(name))).toList();
     }
 
     /** One word for both spellings of an argument, so that an argument given twice is noticed. */

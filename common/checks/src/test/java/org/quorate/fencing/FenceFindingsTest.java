@@ -129,4 +129,13 @@ class FenceFindingsTest {
                 .containsOnly(Optional.empty());
         assertThat(folder.resolve("ran")).doesNotExist();
     }
+
+    @Test
+    void twoValuesUnderTwoNamesOfOneParameterAreReported() {
+        var config = config("apc; passwd=old password=new ip=a ipaddr=a; port=1 blade=2");
+
+        assertThat(FenceFindings.secondSpellings(config, FenceFindingsTest::metadata)).map(Problem::what)
+                .containsExactlyInAnyOrder("fencedevice \"d1\" has both passwd and password",
+                        "device \"d1\" has both port and blade");
+    }
 }

@@ -1,7 +1,9 @@
 package org.quorate.conga.config;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.Secrets;
 import org.quorate.config.schema.AttributeRule;
@@ -64,20 +66,26 @@ public record Form(String name, String help, boolean repeats, List<Field> fields
 
     /** The form of a fence agent, from its {@code <resource-agent>} meta-data. */
     public static Form ofFenceAgent(String name, AgentDescription agent) {
-        return new Form(name, agent.summary(), true,
-                agent.parameters().stream().map(Form::fenceField).toList(), List.of(), List.of(), List.of());
+        var known = agent.parameters().stream().map(AgentDescription.Parameter::name).collect(Collectors.toSet());
+        var current = agent.parameters().stream().filter(one -> !one.flags().contains("deprecated"))
+                .map(AgentDescription.Parameter::name).collect(Collectors.toSet());
+        return new Form(name, agent.summary(), true, agent.parameters().stream()
+                .map(parameter -> fenceField(parameter, known, current)).toList(), List.of(), List.of(), List.of());
     }
 
-    private static Field fenceField(AgentDescription.Parameter parameter) {
+    /** An agent may list two spellings without marking one as old, but it gets only one of them. */
+    private static Field fenceField(AgentDescription.Parameter parameter, Set<String> known, Set<String> current) {
         String name = parameter.name();
+        var others = OldSpellings.otherNames(name, known);
+        String newest = OldSpellings.current(name);
         String type = parameter.type();
         var traits = Stream.of(parameter.mustBeGiven() ? "required" : "",
-                parameter.flags().contains("deprecated") ? "old" : "",
+                !current.contains(name) || others.contains(newest) && current.contains(newest) ? "old" : "",
                 Secrets.isSecret(name, type, parameter.summary()) ? "secret" : "")
                 .filter(trait -> !trait.isEmpty()).toList();
         var choices = type.equals("boolean") ? List.of("1", "0") : parameter.choices();
         var aliases = Stream.concat(parameter.obsoletes().stream().filter(old -> !old.isEmpty()),
-                OldSpellings.formerNames(name).stream());
+                others.stream()).distinct();
         return new Field(name, parameter.summary(), type, parameter.preset().orElse(""), choices,
                 traits, Live.NOW.toString(), aliases.toList());
     }

@@ -114,15 +114,18 @@ public final class NodeAgents {
         var answers = new ArrayList<Power>();
         var cluster = ClusterConfig.read(config.bytes()).orRefuse("cluster.conf");
         var tested = new TestReport();
-        var queries = ReservationKey.complete(cluster).stream().flatMap(node -> node.methods().stream()
-                .flatMap(method -> method.devices().stream()).filter(one -> one.name().equals(test.device()))
-                .map(device -> new DeviceQueries.Query(node.name(), device))).toList();
-        new DeviceQueries(fence).ask(queries).forEach((query, answer) -> {
-            tested.add(query.node(), answer);
+        var applied = appliedQueries(test.device());
+        new DeviceQueries(fence).ask(queries(cluster, test.device())).forEach((query, answer) -> {
+            // fenced tells settings apart without their passwords, and would take a draft's answer for its own.
+            if (applied.contains(query)) {
+                tested.add(query.node(), answer);
+            }
             answers.add(new Power(query.node(), answer.state().name().toLowerCase(Locale.ROOT),
                     scrub.apply(answer.why())));
         });
-        tested.send(paths, "ricci");
+        if (!tested.answers().isEmpty()) {
+            tested.send(paths, "ricci");
+        }
         if (answers.isEmpty()) {
             var device = cluster.fenceDevices().stream().filter(one -> one.name().equals(test.device())).findFirst()
                     .orElseThrow(() -> ApiException.notFound("fence device " + test.device()));
@@ -130,5 +133,17 @@ public final class NodeAgents {
             answers.add(new Power("", check.state().name().toLowerCase(Locale.ROOT), scrub.apply(check.why())));
         }
         return answers;
+    }
+
+    private List<DeviceQueries.Query> appliedQueries(String device) throws IOException {
+        var configuration = new NodeConfiguration(paths);
+        return !configuration.served() ? List.of() : ClusterConfig.read(configuration.read("active").bytes()).config()
+                .map(active -> queries(active, device)).orElse(List.of());
+    }
+
+    private static List<DeviceQueries.Query> queries(ClusterConfig cluster, String device) {
+        return ReservationKey.complete(cluster).stream().flatMap(node -> node.methods().stream()
+                .flatMap(method -> method.devices().stream()).filter(one -> one.name().equals(device))
+                .map(use -> new DeviceQueries.Query(node.name(), use))).toList();
     }
 }
