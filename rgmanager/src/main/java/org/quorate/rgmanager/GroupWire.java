@@ -41,7 +41,8 @@ final class GroupWire {
                 .with(22, GroupMessage.ReadinessAsked.class)
                 .with(23, GroupMessage.ReadinessAnswered.class)
                 .with(24, GroupMessage.TurnAsked.class)
-                .with(25, GroupMessage.TurnAnswered.class);
+                .with(25, GroupMessage.TurnAnswered.class)
+                .with(26, GroupMessage.OrderWaits.class);
     }
 
     /** The forms that all members of this epoch read. */

@@ -267,8 +267,15 @@ public sealed interface ClusterEvent {
      * @param node the node that a step is about
      * @param text what the step does, or why the walk has failed
      * @param by   as in {@link Ordered}
+     * @param aborted whether a person has ended it early. It is no stage, since release 0.6.0 could not read that
      */
-    record WalkChanged(String walk, Stage stage, String node, String text, String by) implements Relayed {
+    record WalkChanged(String walk, Stage stage, String node, String text, String by, boolean aborted)
+            implements Relayed {
+        /** A stage of a walk that nobody has aborted. */
+        public WalkChanged(String walk, Stage stage, String node, String text, String by) {
+            this(walk, stage, node, text, by, false);
+        }
+
         /** The stages of a walk. */
         public enum Stage { BEGAN, STEP, FINISHED, FAILED }
     }

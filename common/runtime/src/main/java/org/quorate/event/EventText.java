@@ -41,7 +41,7 @@ public final class EventText {
             case ServiceChanged change -> step(change) + after(": ", change.step() != ServiceChanged.Step.START_FAILED
                     ? change.why() : FailedStart.errorIn(change.why(), change.node()).orElse(change.why()));
             case ClusterEvent.CheckTimedOut(var name, long millis) ->
-                    "a check of " + service(name) + " has not ended within " + time(millis);
+                    "a check of " + service(name) + " has not passed within " + time(millis);
             case ClusterEvent.ConfigChanged(var version, var node, var by, var how, _) ->
                     "cluster.conf version " + version + " is active" + after(": ", how) + after(", by ", by)
                             + after(" on ", node);
@@ -158,7 +158,7 @@ public final class EventText {
         return switch (change.stage()) {
             case BEGAN -> "a " + change.walk() + " began" + after(", by ", change.by());
             case STEP -> change.walk() + after(" of ", change.node());
-            case FINISHED -> "the " + change.walk() + " finished";
+            case FINISHED -> "the " + change.walk() + (change.aborted() ? " was aborted" : " finished");
             case FAILED -> "the " + change.walk() + " failed" + after(" at ", change.node());
         } + after(": ", change.text());
     }

@@ -78,7 +78,9 @@ public final class Withheld {
                 new ServiceFacts.PastFailure(one.service(), one.givenUp(), one.when(), text(one.cause()))).toList(),
                 facts.waits(), facts.tied(), facts.handsOff(), facts.findings(), facts.orders(),
                 facts.sightings().stream().map(Sighting::withoutOutput).toList(), facts.breaches(), facts.walk(),
-                facts.lacks(), facts.unhealthy());
+                facts.lacks(), facts.unhealthy(), facts.troubles().stream().map(one -> new ServiceFacts.Trouble(
+                        one.service(), one.downSince(), one.failures().stream()
+                                .map(failure -> failure.saying(text(failure.output()))).toList())).toList());
     }
 
     /** Without reasons and errors, and without who has given an order. */
@@ -102,7 +104,8 @@ public final class Withheld {
             case ClusterEvent.Ordered one -> new ClusterEvent.Ordered(one.verb(), one.subject(), one.target(), "", "");
             case ClusterEvent.CommandGiven one -> new ClusterEvent.CommandGiven(one.command(), "");
             case ClusterEvent.WalkChanged one ->
-                    new ClusterEvent.WalkChanged(one.walk(), one.stage(), one.node(), text(one.text()), "");
+                    new ClusterEvent.WalkChanged(one.walk(), one.stage(), one.node(), text(one.text()), "",
+                            one.aborted());
         };
     }
 

@@ -126,7 +126,15 @@ public record ClusterStatus(String cluster, String node, int configVersion, Quor
         return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
                 instances, new Evidence(evidence.configured(), evidence.causes(),
                         Stream.concat(evidence.findings().stream(), more.stream()).toList(), evidence.waits(),
-                        evidence.accepted(), evidence.fenceTestedMs(), evidence.proofs(), evidence.passedTests()));
+                        evidence.accepted(), evidence.fenceTestedMs(), evidence.proofs(), evidence.passedTests(),
+                        evidence.troubles()));
+    }
+
+    /** This status without the texts that may quote an agent. */
+    public ClusterStatus withoutOutput() {
+        return new ClusterStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, services,
+                instances.stream().map(one -> new Instance(one.service(), one.node(), one.state(), one.score(), "",
+                        one.role(), one.canTakeOver(), one.lagBytes())).toList(), evidence.withoutOutput());
     }
 
     /** Whether this node is a member. */

@@ -112,7 +112,9 @@ public record DaemonAnswers(CmanReply.Status cman, List<CmanReply.Node> nodes, C
                 resources.services().ready(), resources.locked(), services, instances,
                 new Evidence(List.of(), causes, found, facts.waits(),
                         config.map(file -> AcceptedWarning.inForce(file.root(), nowMs)).orElse(List.of()),
-                        fenceTestedMs(), proofs.latest(), passedTests()));
+                        fenceTestedMs(), proofs.latest(), passedTests(), facts.troubles().stream()
+                                .map(one -> new ServiceTrouble(one.service().text(), one.downSince() * 1000,
+                                        Failure.of(one.failures(), names, scrub))).toList()));
     }
 
     /** This node's own report is newer than the one that ccsd has collected, and needs no daemon. */

@@ -20,10 +20,11 @@ import org.quorate.protocol.rgmanager.ServiceFacts;
  *                   untested, and -1 if there are none. Devices that cannot be tested do not count
  * @param proofs     the latest that the members have witnessed
  * @param passedTests the latest test of each node's fence devices, unless it fails from some member
+ * @param troubles   of the services that are down, or have failed
  */
 public record Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings,
         List<ServiceFacts.Wait> waits, List<AcceptedWarning> accepted, long fenceTestedMs, List<Proof> proofs,
-        List<PassedTest> passedTests) {
+        List<PassedTest> passedTests, List<ServiceTrouble> troubles) {
     /** The time of the tests in a cluster without fence devices that can be tested. */
     public static final long NO_DEVICES = -1;
     /** No evidence at all. */
@@ -34,14 +35,22 @@ public record Evidence(List<String> configured, Map<String, String> causes, List
         accepted = accepted == null ? List.of() : accepted;
         proofs = proofs == null ? List.of() : proofs;
         passedTests = passedTests == null ? List.of() : passedTests;
+        troubles = troubles == null ? List.of() : troubles;
     }
 
     Evidence(List<String> configured, Map<String, String> causes, List<HealthProblem> findings) {
-        this(configured, causes, findings, List.of(), List.of(), 0, List.of(), List.of());
+        this(configured, causes, findings, List.of(), List.of(), 0, List.of(), List.of(), List.of());
     }
 
     Optional<ServiceFacts.Wait> waitOf(String service) {
         return waits.stream().filter(one -> one.service().equals(service)).findFirst();
+    }
+
+    Evidence withoutOutput() {
+        return new Evidence(configured, causes.containsKey("") ? Map.of("", causes.get("")) : Map.of(),
+                findings.stream().map(HealthProblem::withoutOutput).toList(), waits, accepted, fenceTestedMs, proofs,
+                passedTests, troubles.stream().map(one -> new ServiceTrouble(one.service(), one.downSinceMs(),
+                        one.failures().stream().map(Failure::withoutOutput).toList())).toList());
     }
 
     String causeOf(String subject) {

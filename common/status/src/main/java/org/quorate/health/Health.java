@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 public record Health(List<HealthProblem> problems) {
     /** Judges a cluster. */
     public static Health of(Survey survey) {
-        return ranked(found(survey).map(problem -> problem.unless(survey.best().evidence().accepted())));
+        var troubles = survey.troubles();
+        return ranked(found(survey).map(problem -> problem.unless(survey.best().evidence().accepted()))
+                .map(problem -> troubles.containsKey(problem.subject())
+                        ? troubles.get(problem.subject()).detail(problem) : problem));
     }
 
     /** The same after a test of the fence devices that these members have not made, each with its reason. */

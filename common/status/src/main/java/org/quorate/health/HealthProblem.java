@@ -22,14 +22,16 @@ import org.quorate.wording.Prose;
  * @param acceptedReason  the administrator's reason for that
  * @param command the words after {@code quorate} that carry the remedy out; none if there is no such command, or if it
  *                would be unsafe before a person has checked a machine
+ * @param failures the cause as values, if resources have failed; a reader then needs no {@code cause}
  */
 public record HealthProblem(String kind, String severity, String subject, List<String> names, String title,
         String cause, String remedy, long sinceMs, String seenBy, String advice, List<String> related,
-        long acceptedUntilMs, String acceptedReason, List<String> command) {
+        long acceptedUntilMs, String acceptedReason, List<String> command, List<Failure> failures) {
     /** A problem that has the usual remedy of its kind, and is not accepted. */
     public HealthProblem(String kind, String severity, String subject, List<String> names, String title, String cause,
             String remedy, long sinceMs, String seenBy) {
-        this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "", List.of());
+        this(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, kind, List.of(), 0, "", List.of(),
+                List.of());
     }
 
     /** This problem with this cause. */
@@ -48,7 +50,20 @@ public record HealthProblem(String kind, String severity, String subject, List<S
 
     private HealthProblem observed(String why, long ms, String node) {
         return new HealthProblem(kind, severity, subject, names, title, why, remedy, ms, node, advice, related,
-                acceptedUntilMs, acceptedReason, command);
+                acceptedUntilMs, acceptedReason, command, failures);
+    }
+
+    /** This problem for a reader who may not see the output of agents, since that can quote a secret. */
+    public HealthProblem withoutOutput() {
+        boolean quotes = subject.contains(":") || is(ProblemKind.NODE_LOST, ProblemKind.NODE_CUT_OFF,
+                ProblemKind.WRONG_PLUG, ProblemKind.NOT_UNFENCED, ProblemKind.FENCE_DEVICE_FAILS,
+                ProblemKind.FENCE_DEVICE_UNTESTABLE, ProblemKind.FENCE_SETTINGS);
+        return because(quotes ? "" : cause).explainedBy(failures.stream().map(Failure::withoutOutput).toList());
+    }
+
+    HealthProblem explainedBy(List<Failure> found) {
+        return new HealthProblem(kind, severity, subject, names, title, cause, remedy, sinceMs, seenBy, advice, related,
+                acceptedUntilMs, acceptedReason, command, found);
     }
 
     /** This problem with the remedy that fits the cluster's state. */
@@ -56,7 +71,7 @@ public record HealthProblem(String kind, String severity, String subject, List<S
         var all = Stream.concat(names.stream(), Stream.of(more)).toList();
         String text = better.filled(all);
         return new HealthProblem(kind, severity, subject, names, better.title(all).orElse(title), cause, text, sinceMs,
-                seenBy, better.text(), List.of(more), acceptedUntilMs, acceptedReason, better.command(all));
+                seenBy, better.text(), List.of(more), acceptedUntilMs, acceptedReason, better.command(all), failures);
     }
 
     /** Whether it has this remedy in place of the usual one. */
@@ -74,7 +89,8 @@ public record HealthProblem(String kind, String severity, String subject, List<S
     public HealthProblem unless(List<AcceptedWarning> accepted) {
         return accepted.stream().filter(one -> weight() == Severity.WARNING && one.covers(kind, names)).findFirst()
                 .map(one -> new HealthProblem(kind, Severity.NOTICE.text(), subject, names, title, cause, remedy,
-                        sinceMs, seenBy, advice, related, one.untilMs(), one.reason(), command)).orElse(this);
+                        sinceMs, seenBy, advice, related, one.untilMs(), one.reason(), command, failures))
+                .orElse(this);
     }
 
     /** Whether it is a warning that an administrator has accepted. */

@@ -139,6 +139,9 @@ public enum ProblemKind {
                     + " where."),
     ESSENTIAL_RESOURCE(Severity.WARNING, "A resource of {0} names something that a node lives on",
             "The cluster leaves that resource alone, so it does not fail over. Correct or remove it in cluster.conf."),
+    AWAITS_HEALTH(Severity.WARNING, "{0} is starting on {1}, but {2} has not passed its health check yet",
+            "A slow start ends by itself. Otherwise the cluster tries another node, or leaves it running under an"
+                    + " alarm; a stop or a move ends the wait."),
     INSTANCE_FAILED(Severity.WARNING, "The instance of {0} on {1} has failed",
             "Remove the cause. `quorate service clear {0} {1} --keep-bans` starts it at once.",
             "service clear {0} {1} --keep-bans"),
@@ -292,7 +295,7 @@ public enum ProblemKind {
             RESTART_PENDING, SETTINGS_DIFFER, RULE_BROKEN, START_FAILED, PROBE_FAILED, POSSIBLE_COPY, FINDING_OVERRULED,
             NAMESAKE, UPDATE_PENDING, NO_SECOND_NODE, NO_READY_NODE, NODE_LACKS, SCRIPT_UNUSABLE, NO_NETWORK,
             NO_FAILOVER, STARTS_AT_BOOT, PROBE_DOUBTED, SERVICE_BANNED, COPIES_CONTRADICT, RIVAL_COPIES,
-            COPY_OF_STOPPED, UNHEALTHY, FILES_DIFFER);
+            COPY_OF_STOPPED, UNHEALTHY, FILES_DIFFER, AWAITS_HEALTH);
 
     private final Severity severity;
     private final String title;
@@ -371,7 +374,7 @@ public enum ProblemKind {
     private HealthProblem of(String subject, Stream<String> given) {
         var names = given.toList();
         return new HealthProblem(text(), severity.text(), subject, names, Prose.filled(title, names), "",
-                Prose.filled(remedy, names), 0, "", text(), List.of(), 0, "", words(command, names));
+                Prose.filled(remedy, names), 0, "", text(), List.of(), 0, "", words(command, names), List.of());
     }
 
     /** The words of a command. A name stays one word, and a service's name is never taken for an option. */

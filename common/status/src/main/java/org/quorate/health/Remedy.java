@@ -29,7 +29,7 @@ public enum Remedy {
     AWAIT_NODE("No member may run it now. It starts by itself once one may; `quorate service why {0}` says what rules"
             + " each out."),
     AWAIT_RETRY("Its start has failed on every node that may run it. Remove the cause; the cluster tries again by"
-            + " itself."),
+            + " itself, and `quorate service start {0}` tries at once.", "service start {0}"),
     UNLOCK("Starts are locked. Run `quorate service unlock`, and it starts by itself.", "service unlock"),
     UNFREEZE("It is paused, so nothing starts it. Run `quorate service resume {0}`.", "service resume {0}"),
     RESUME_NODE("It is left alone while {1} is paused. When the work is done, run `quorate resume {1}`.", "resume {1}"),

@@ -42,7 +42,9 @@ record ServiceProblems(Survey survey) {
         } else if (service.isRecordedAs(ServiceState.STARTED) || service.isRecordedAs(ServiceState.DISABLED)) {
             return Optional.empty();
         } else {
-            problem = ProblemKind.SERVICE_BUSY.ofService(name, service.state());
+            problem = survey.best().evidence().troubles().stream().filter(one -> one.service().equals(name))
+                    .flatMap(one -> one.awaitedCheck().stream()).findFirst()
+                    .orElseGet(() -> ProblemKind.SERVICE_BUSY.ofService(name, service.state()));
         }
         return Optional.of(problem.since(service.sinceMs()));
     }

@@ -3,6 +3,7 @@ package org.quorate.health;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,13 @@ public record Survey(ClusterStatus best, Map<String, ClusterStatus> answers, Map
     Stream<ClusterStatus> partition() {
         return Stream.concat(Stream.of(best), new TreeMap<>(answers).values().stream()
                 .filter(view -> !view.node().equals(best.node()) && best.has(view.node()) && view.has(best.node())));
+    }
+
+    /** By service. A member that has joined during an outage knows less of it than one that saw it begin. */
+    Map<String, ServiceTrouble> troubles() {
+        return partition().flatMap(view -> view.evidence().troubles().stream()).collect(Collectors.toMap(
+                ServiceTrouble::service, one -> one, (first, other) -> other.downSinceMs() > 0
+                        && (first.downSinceMs() == 0 || other.downSinceMs() < first.downSinceMs()) ? other : first));
     }
 
     /** The problem with the cause that a member knows, as that member saw it. */

@@ -180,7 +180,8 @@ final class Scene {
                         .map(words -> new Sighting(WEB, id(node), Sighting.Kind.valueOf(words[0]),
                                 "service:web/fs:data", 1, 1, "").as(Sighting.Credence.valueOf(words[1])))).toList(),
                 after("n2 breaks ").map(why -> new ServiceFacts.Breach(WEB, 2, why)).toList(), List.of(), List.of(),
-                after("unhealthy ").map(resource -> new ServiceFacts.Unhealthy(WEB, 1, resource)).toList());
+                after("unhealthy ").map(resource -> new ServiceFacts.Unhealthy(WEB, 1, resource)).toList(),
+                List.of());
     }
 
     private OrderFacts orders() {

@@ -59,7 +59,8 @@ class MetricsTest {
                 List.of(), List.of(), List.of(new ClusterStatus.Instance("db", "n1", "replica", "-1", "", "replica",
                         false, 5_000_000_000L)),
                 new Evidence(List.of(), Map.of(), List.of(), List.of(),
-                        List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of(), List.of()));
+                        List.of(new AcceptedWarning("locked", "", 9000, "a drill")), 7000, List.of(), List.of(),
+                        List.of()));
         assertThat(text(status, List.of(), Margins.NONE).lines()).contains(
                 "quorate_instance_role{node=\"n1\",role=\"replica\",service=\"db\"} 1.0",
                 "quorate_instance_score{node=\"n1\",service=\"db\"} -1.0",

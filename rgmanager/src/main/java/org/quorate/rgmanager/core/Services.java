@@ -395,6 +395,7 @@ public final class Services {
                 router.startsLocked(from, locked);
             }
             case GroupMessage.Handled(var what) -> events.handled(what);
+            case GroupMessage.OrderWaits(var service) -> context.health().orderHeard(service);
             case GroupMessage.Decided(var service, long number, var last) -> {
                 last.stream().filter(one -> one.number() > context.history().number(service))
                         .forEach(one -> context.steps().decided(service, one));
@@ -435,6 +436,7 @@ public final class Services {
 
     private void configured(ServiceConfiguration old) {
         context.history().keep(context.services());
+        context.troubles().keep(context.services());
         records.remember();
         orders.withdrawRemoved(old);
         context.health().alarms().endRemoved();

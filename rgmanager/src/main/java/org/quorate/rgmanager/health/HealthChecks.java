@@ -81,6 +81,7 @@ public final class HealthChecks implements AutoCloseable {
             answer = probeOf(call).run();
         }
         int code = answer.isEmpty() ? HealthCheck.BUSY : answer.get().passes() ? 0
+                : answer.get().unusable() ? HealthCheck.UNUSABLE
                 : load.isBusy() || freezes.anySince(began) ? HealthCheck.BUSY : 1;
         return new AgentEnded(service, call.node(), code, answer.map(HealthProbe.Answer::text)
                 .orElse("no process can be started"), AgentEnded.Cause.EXITED);
@@ -116,7 +117,8 @@ public final class HealthChecks implements AutoCloseable {
             var answer = probe.run().filter(one -> one.passes() || !freezes.anySince(beganNanos));
             var now = Clock.MONOTONIC.now();
             if (answer.isPresent()) {
-                var verdict = answer.get().passes() ? tally.passed() : tally.failed(began, now, load.isBusy());
+                var verdict = answer.get().passes() ? tally.passed() : answer.get().unusable() ? tally.unusable()
+                        : tally.failed(began, now, load.isBusy());
                 var next = new HealthAnswered(order.service(), call.node(), order.number(), verdict,
                         answer.get().text(), tally.failingFor(now));
                 if (answer.get().passes()) {
@@ -137,6 +139,7 @@ public final class HealthChecks implements AutoCloseable {
                 case PASSES -> "passes again";
                 case OPEN -> "has not passed";
                 case FAILS -> "fails";
+                case UNUSABLE -> "cannot be run";
             }, next.answer());
         }
         if (!sameVerdict || !before.orElseThrow().answer().equals(next.answer())) {

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -26,9 +27,15 @@ import org.quorate.system.Shortage;
 /** One attempt of a health check, which ends at its time limit whatever the other side does. */
 record HealthProbe(HealthTarget target, Duration limit) {
     private static final int KEPT_BYTES = 4096;
+    /** A shell's exit statuses for a command that is not executable, and for one that it cannot find. */
+    private static final Set<Integer> NOT_RUN = Set.of(126, 127);
 
     /** The result of an attempt, and one line about it that does not quote the target. */
-    record Answer(boolean passes, String text) {}
+    record Answer(boolean passes, String text, boolean unusable) {
+        Answer(boolean passes, String text) {
+            this(passes, text, false);
+        }
+    }
 
     /** Empty if this node lacks the processes for the attempt, which says nothing about the resource. */
     Optional<Answer> run() throws InterruptedException {
@@ -98,13 +105,15 @@ record HealthProbe(HealthTarget target, Duration limit) {
             var child = ChildProcess.spawn(builder);
             child.copyOutputTo(output);
             var status = child.await(limit);
+            // What it leaves behind would pile up with every attempt.
+            child.kill();
             if (status.isEmpty() || status.getAsInt() == 0) {
                 return Optional.of(status.isEmpty() ? late() : new Answer(true, "exit status 0"));
             }
             Shortage.requireSpareProcessesCheaply();
             String said = FailureCause.of(output.text(false)).text();
             return Optional.of(new Answer(false, "exit status " + status.getAsInt()
-                    + (said.isEmpty() ? "" : ": " + said)));
+                    + (said.isEmpty() ? "" : ": " + said), NOT_RUN.contains(status.getAsInt())));
         } catch (IOException noProcess) {
             return Optional.empty();
         }

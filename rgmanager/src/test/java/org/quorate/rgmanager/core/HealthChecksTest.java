@@ -15,6 +15,7 @@ import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceOrder;
 import org.quorate.protocol.rgmanager.ServiceRequest;
 import org.quorate.protocol.rgmanager.ServiceResult;
+import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.protocol.rgmanager.Touched;
 import org.quorate.rgmanager.core.state.ServicesEvent;
 
@@ -239,9 +240,65 @@ class HealthChecksTest extends OrderCases {
         assertThat(cluster.why("web").decisions().toString()).contains("since the start on n1: HTTP 503");
 
         world.ask(world.node(2), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, 3, false));
-        // The event master takes one request at a time.
-        cluster.pass(central ? 150 : 10);
+        cluster.pass(10);
 
         assertThat(world.health.watched()).as(cluster::story).containsExactly("3 service:web/script:app");
+    }
+
+    @Test
+    void aStopEndsTheWaitOnANodeThatIsNotTheEventMaster() {
+        start(SHOP);
+        cluster.act(ServiceRequest.RELOCATE, "web", 3);
+        world.health.failsOn = _ -> true;
+        cluster.pass(30);
+        var began = world.now();
+
+        cluster.act(ServiceRequest.DISABLE, "web", 0);
+
+        assertThat(began.until(world.now())).isLessThan(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void theWaitForAPassIsReportedWithTheLastAnswer() {
+        start(SHOP);
+        world.health.failsOn = _ -> true;
+        cluster.pass(30);
+
+        world.node(1).tell(new ServicesEvent.ResourcesAsked(1));
+
+        assertThat(world.resources).filteredOn(one -> one.health() == ResourceFact.Health.WAVERS)
+                .map(one -> one.name() + " " + one.state() + " " + one.answer())
+                .containsExactly("script:app STARTED HTTP 503");
+        assertThat(world.facts(world.node(3)).troubles().getFirst().failures())
+                .map(one -> one.resource() + " " + one.kind() + " " + one.output())
+                .containsExactly("script:app AWAITED HTTP 503");
+    }
+
+    @Test
+    void aStopEndsTheWaitThatAMoveFromItsNodeHasBegun() {
+        start(SHOP);
+        world.health.failsOn = node -> node == 2;
+        world.ask(world.node(1), new RgRequest.Act(ServiceRequest.RELOCATE, WEB, 2, false));
+        cluster.pass(20);
+
+        world.ask(world.node(1), new RgRequest.Act(ServiceRequest.DISABLE, WEB, 0, false));
+        cluster.pass(5);
+
+        assertThat(cluster.status().services()).as(cluster::story).allMatch(one -> one.is(ServiceState.DISABLED));
+    }
+
+    @Test
+    void aMissingProgramRaisesAnAlarmAndNeitherRestartsNorDelaysTheService() {
+        start(SHOP);
+
+        world.health.unusable = true;
+        assertRests(60);
+        assertThat(alarms()).containsExactly(1);
+        cluster.act(ServiceRequest.DISABLE, "web", 0);
+        world.ask(world.node(1), new RgRequest.Act(ServiceRequest.ENABLE, WEB, 0, true));
+        cluster.pass(5);
+
+        assertThat(cluster.starts()).as(cluster::story).endsWith("script:helper");
+        assertThat(alarms()).containsExactly(1);
     }
 }

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.protocol.rgmanager.RgReply;
+import org.quorate.protocol.rgmanager.ServiceRequest;
+import org.quorate.protocol.rgmanager.ServiceResult;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.protocol.rgmanager.Touched;
 
 /** When the cluster counts as settled, in both modes of processing. */
 @ParameterizedClass(name = "central {0}")
@@ -86,5 +89,21 @@ class SettlingTest extends OrderCases {
         cluster.pass(1);
 
         assertThat(cluster.settle(1).why()).isEqualTo("n2 failed and is not fenced yet");
+    }
+
+    @Test
+    void aNewResourceThatWaitsForItsLockKeepsItsCommandWaiting() {
+        String address = "<ip address='10.0.0.9'/>";
+        String other = "<service name='old'>%s<script name='old'/></service>";
+        start(PLAIN + other.formatted(address));
+        cluster.act(ServiceRequest.RELOCATE, "old", 3);
+        cluster.act(ServiceRequest.FREEZE, "old", 0);
+        var began = world.now();
+
+        cluster.update(DOMAINS + PLAIN.replace("</service>", address + "</service>") + other.formatted(""));
+
+        var web = Touched.ofServices(List.of(WEB));
+        assertThat(cluster.settle(web, began, 10).why()).contains("has yet to start a new or changed resource");
+        assertThat(cluster.settle(web, began, 30).result()).isEqualTo(ServiceResult.WARNING);
     }
 }

@@ -18,6 +18,8 @@ final class SimulatedHealth {
     /** The nodes on which all checks fail. */
     IntPredicate failsOn = _ -> false;
     boolean busy;
+    /** Whether the programs of all checks are missing. */
+    boolean unusable;
     private final World world;
     private final SortedMap<String, ServicesEffect.WatchHealth> watches = new TreeMap<>();
 
@@ -32,7 +34,8 @@ final class SimulatedHealth {
 
     void call(Node node, ServicesEffect.RunTheAgent run) {
         node.at(Duration.ofMillis(passes(node, run.agent()) ? 5 : 1000), () -> node.tell(new ServicesEvent.AgentEnded(
-                run.service(), run.agent().node(), passes(node, run.agent()) ? 0 : busy ? HealthCheck.BUSY : 1, ANSWER,
+                run.service(), run.agent().node(), passes(node, run.agent()) ? 0
+                        : unusable ? HealthCheck.UNUSABLE : busy ? HealthCheck.BUSY : 1, ANSWER,
                 ServicesEvent.AgentEnded.Cause.EXITED)));
     }
 
@@ -50,13 +53,14 @@ final class SimulatedHealth {
         if (order.equals(watches.get(node.id + " " + order.call().node()))) {
             boolean passes = passes(node, order.call());
             node.tell(new ServicesEvent.HealthAnswered(order.service(), order.call().node(), order.number(),
-                    passes ? tally.passed() : tally.failed(world.now(), world.now(), busy),
+                    passes ? tally.passed() : unusable ? tally.unusable()
+                            : tally.failed(world.now(), world.now(), busy),
                     passes ? "HTTP 200" : ANSWER, tally.failingFor(world.now())));
             node.at(order.check().interval(), () -> repeat(node, order, tally));
         }
     }
 
     private boolean passes(Node node, RunAgent call) {
-        return !failsOn.test(node.id) && !call.agent().endsWith(":1");
+        return !unusable && !failsOn.test(node.id) && !call.agent().endsWith(":1");
     }
 }

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.health;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.config.resource.HealthTarget;
+import org.quorate.system.ProcessSession;
 
 class HealthProbeTest {
     private static HealthProbe.Answer ask(String target, int seconds) throws InterruptedException {
@@ -68,5 +70,17 @@ class HealthProbeTest {
         """)
     void aProgramIsJudgedByItsExitStatus(String command, int seconds, boolean passes, String text) throws Exception {
         assertThat(ask(command, seconds)).isEqualTo(new HealthProbe.Answer(passes, text));
+    }
+
+    @Test
+    void aMissingProgramSaysNothingAboutTheResource() throws Exception {
+        assertThat(ask("/no/such/check -q", 30).unusable()).isTrue();
+    }
+
+    @Test
+    void whatAProgramLeavesBehindIsKilled() throws Exception {
+        long left = Long.parseLong(ask("/bin/sh -c 'sleep 600 & echo $!; exit 1'", 30).text().replaceFirst(".* ", ""));
+
+        await().until(() -> !ProcessSession.lives(left));
     }
 }

@@ -28,7 +28,7 @@ import org.quorate.config.postgres.Holdings;
 public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, List<Wait> waits,
         List<ServiceName> tied, List<Integer> handsOff, List<Finding> findings, OrderFacts orders,
         List<Sighting> sightings, List<Breach> breaches, List<WalkNote> walk, List<Lack> lacks,
-        List<Unhealthy> unhealthy) {
+        List<Unhealthy> unhealthy, List<Trouble> troubles) {
     /** Nothing is known. */
     public static final ServiceFacts NONE = new ServiceFacts(List.of(), List.of(), List.of(), List.of(), List.of(),
             List.of(), OrderFacts.NONE, List.of(), List.of(), List.of());
@@ -48,6 +48,7 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
         walk = walk == null ? List.of() : List.copyOf(walk);
         lacks = lacks == null ? List.of() : List.copyOf(lacks);
         unhealthy = unhealthy == null ? List.of() : List.copyOf(unhealthy);
+        troubles = troubles == null ? List.of() : List.copyOf(troubles);
     }
 
     /** The facts of a cluster in which no node lacks anything, and no health check fails. */
@@ -55,8 +56,16 @@ public record ServiceFacts(List<Replica> replicas, List<PastFailure> failures, L
             List<Integer> handsOff, List<Finding> findings, OrderFacts orders, List<Sighting> sightings,
             List<Breach> breaches, List<WalkNote> walk) {
         this(replicas, failures, waits, tied, handsOff, findings, orders, sightings, breaches, walk, List.of(),
-                List.of());
+                List.of(), List.of());
     }
+
+    /**
+     * The present outage of a service, or its latest failure if it runs.
+     *
+     * @param downSince seconds since 1970; 0 if it runs, or if the beginning is not known
+     * @param failures  the latest of each node; of very many services, only the first have any
+     */
+    public record Trouble(ServiceName service, long downSince, List<ResourceFailure> failures) {}
 
     /** A resource is left running on a node although its health check fails. */
     public record Unhealthy(ServiceName service, int node, String resource) {}

@@ -1,15 +1,26 @@
 package org.quorate.protocol.rgmanager;
 
+import java.util.List;
 import org.quorate.wording.Wording;
 
-/** A {@link Decision} with its kind, as managers tell each other. */
+/**
+ * A {@link Decision} with its kind, as managers tell each other.
+ *
+ * @param failures those of the deciding node that {@code why} quotes; release 0.6.0 sends none
+ */
 public record TypedDecision(long number, long when, int node, String what, String why, int restarts,
-        DecisionKind kind) implements Comparable<TypedDecision> {
+        DecisionKind kind, List<ResourceFailure> failures) implements Comparable<TypedDecision> {
     public TypedDecision {
         var shown = new Decision(number, when, node, what, why, restarts);
         what = shown.what();
         why = shown.why();
         kind = kind == null ? DecisionKind.OTHER : kind;
+        failures = failures == null ? List.of() : List.copyOf(failures);
+    }
+
+    /** A decision that quotes no failure. */
+    public TypedDecision(long number, long when, int node, String what, String why, int restarts, DecisionKind kind) {
+        this(number, when, node, what, why, restarts, kind, List.of());
     }
 
     /** As clients get it. */

@@ -171,6 +171,9 @@ public sealed interface GroupMessage {
     /** The master of all events has decided about something that happened. */
     record Handled(Occurrence what) implements GroupMessage {}
 
+    /** An order to stop, move or restart a service waits at the sender. A start need not await its health checks. */
+    record OrderWaits(ServiceName service) implements GroupMessage {}
+
     /** The sender's node is in maintenance from now on, or no more; {@code soft} as its cluster.conf has said. */
     record Maintained(boolean on, boolean soft) implements GroupMessage {}
 

@@ -70,6 +70,7 @@ public final class RecordUpdates {
         var before = context.record(service);
         boolean accepted = context.agreed() && context.records().write(write);
         if (accepted) {
+            context.troubles().written(before, write.record());
             context.history().add(service, write.decided());
             context.steps().written(before, write);
             stateLog.of(before, write, from == context.self()).forEach(context::put);

@@ -38,6 +38,8 @@ import org.quorate.rgmanager.core.worker.Workers;
  */
 public final class Settling {
     private static final Answer SETTLED = new Answer(ServiceResult.SUCCESS, 0, "");
+    /** After this time, a new resource is taken to be held up by its use elsewhere, which only a person ends. */
+    private static final Duration GROWTH = Duration.ofSeconds(30);
     /** Of two answers, the one that says more comes last. */
     private static final Comparator<Answer> BY_WEIGHT = Comparator
             .<Answer, Boolean>comparing(answer -> answer.result() == ServiceResult.TRY_AGAIN)
@@ -137,11 +139,24 @@ public final class Settling {
         if (answer.result() == ServiceResult.TRY_AGAIN) {
             return answer;
         }
+        var growing = workers.services().stream().filter(touched::isNamed)
+                .flatMap(unit -> workers.of(unit).growthAwaited().map(waited -> ofGrowth(unit, waited)).stream())
+                .max(BY_WEIGHT);
+        if (growing.isPresent()) {
+            return growing.get();
+        }
         var unchecked = workers.services().stream().filter(touched::isNamed)
                 .filter(unit -> workers.of(unit).checks().awaitsPass(began)).toList();
         unchecked.forEach(unit -> workers.of(unit).checks().beginTrial(began));
         return unchecked.isEmpty() ? answer
                 : busy(unchecked.getFirst() + " has yet to pass a check on " + context.nameOf(context.self()));
+    }
+
+    /** A changed resource starts only after its lock and the members' probes, and that start can still fail. */
+    private Answer ofGrowth(ServiceName unit, Duration waited) {
+        String why = unit + " has yet to start a new or changed resource on " + context.nameOf(context.self());
+        return waited.compareTo(GROWTH) < 0 ? busy(why)
+                : new Answer(ServiceResult.WARNING, 0, why + ", which may be in use elsewhere");
     }
 
     private Answer verdict(long version, TouchedUnits touched) {

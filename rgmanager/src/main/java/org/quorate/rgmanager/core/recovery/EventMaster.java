@@ -3,10 +3,12 @@ package org.quorate.rgmanager.core.recovery;
 import static org.quorate.protocol.rgmanager.ServiceState.RECOVERING;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
@@ -38,6 +40,8 @@ import org.quorate.rgmanager.core.state.ServicesEffect.Say.Weight;
 public final class EventMaster {
     /** The limit of undecided events; beyond it the oldest is dropped. */
     private static final int MOST = 1000;
+    private static final Set<ServiceRequest> INTERRUPTIONS = EnumSet.of(ServiceRequest.DISABLE, ServiceRequest.STOP,
+            ServiceRequest.STOP_USER, ServiceRequest.RELOCATE, ServiceRequest.RESTART);
 
     private final CoreContext context;
     private final PeerCalls peerCalls;
@@ -164,6 +168,9 @@ public final class EventMaster {
         if (context.master() != context.self()) {
             peerCalls.answer(question, new Answer(ServiceResult.NOT_HERE, 0, "this node is not the event master"));
             return;
+        }
+        if (isBusy() && INTERRUPTIONS.contains(ask.request())) {
+            context.health().orderWaits(ask.service());
         }
         queue.add(new Item.Asked(question,
                 new CentralEvent.User(ask.request(), ask.service(), ask.target(), ask.purpose().flag())));

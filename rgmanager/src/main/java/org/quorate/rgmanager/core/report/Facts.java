@@ -1,12 +1,14 @@
 package org.quorate.rgmanager.core.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.protocol.rgmanager.ServiceFacts;
 import org.quorate.protocol.rgmanager.ServiceFacts.PastFailure;
 import org.quorate.protocol.rgmanager.ServiceFacts.Reason;
 import org.quorate.protocol.rgmanager.ServiceFacts.Wait;
+import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.protocol.rgmanager.Sighting;
 import org.quorate.protocol.rgmanager.WalkNote;
@@ -23,6 +25,8 @@ import org.quorate.rgmanager.core.state.ServicesEffect;
 public final class Facts {
     /** A placement costs time, and the console asks after every change. */
     private static final int MOST_PLACED = 20;
+    /** A failure has up to 500 characters for each node. */
+    private static final int MOST_DETAILED = 20;
 
     private final CoreContext context;
     private final Replication replication;
@@ -74,7 +78,19 @@ public final class Facts {
                 context.attribute(0, WalkNote.ATTRIBUTE).flatMap(WalkNote::parse)
                         .filter(walk -> !walk.has(context.attribute(0, WalkNote.ENDED).orElse("")))
                         .map(this::withDriver).stream()
-                        .toList(), lacks(), unhealthy());
+                        .toList(), lacks(), unhealthy(), troubles(records));
+    }
+
+    /** Services that do not run come first, since only the first ones keep their failures. */
+    private List<ServiceFacts.Trouble> troubles(List<ServiceRecord> records) {
+        var troubles = new ArrayList<ServiceFacts.Trouble>();
+        int detailed = 0;
+        for (var trouble : records.stream().sorted(Comparator.comparing(one -> one.is(ServiceState.STARTED)))
+                .flatMap(one -> context.troubles().of(one).stream()).toList()) {
+            troubles.add(trouble.failures().isEmpty() || ++detailed <= MOST_DETAILED ? trouble
+                    : new ServiceFacts.Trouble(trouble.service(), trouble.downSince(), List.of()));
+        }
+        return troubles;
     }
 
     private List<ServiceFacts.Unhealthy> unhealthy() {

@@ -7,6 +7,7 @@ import org.quorate.protocol.rgmanager.ResourceFact.State;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.rgmanager.core.tree.ResourceState;
 import org.quorate.rgmanager.core.tree.Role;
 import org.quorate.rgmanager.core.tree.TreeNode;
 import org.quorate.rgmanager.core.worker.Worker;
@@ -47,8 +48,8 @@ public record ResourceFacts(CoreContext context, Workers workers) {
         return use.parent().map(parent -> depth(parent) + 1).orElse(0);
     }
 
-    private static State state(TreeNode use) {
-        return switch (use.state()) {
+    private State state(TreeNode use) {
+        return switch (context.health().isAwaited(use) ? ResourceState.STARTED : use.state()) {
             case STARTED -> use.role() == Role.PROMOTION ? State.PROMOTED : State.STARTED;
             case STOPPED -> State.STOPPED;
             case FAILED -> State.FAILED;

@@ -61,6 +61,7 @@ public final class CoreContext implements MasterView {
     private final LocalUnits units = new LocalUnits(this);
     private final LocalFindings findings = new LocalFindings();
     private final HealthWatches health = new HealthWatches(this);
+    private final ServiceTroubles troubles = new ServiceTroubles(this);
     private final StartProbes startProbes = new StartProbes(this);
     /** One test for each queue in which an administrator's stop may wait; fixed once the core is built. */
     private final List<Predicate<ServiceName>> stopQueues = new ArrayList<>();
@@ -295,6 +296,10 @@ public final class CoreContext implements MasterView {
 
     public ServiceSteps steps() {
         return steps;
+    }
+
+    public ServiceTroubles troubles() {
+        return troubles;
     }
 
     /** Whether all members hold the same records, so that they may be written. */

@@ -77,7 +77,7 @@ public final class Decisions {
             long wallSeconds) {
         int restarts = context.restarts(service).map(r -> r.count(context.now())).orElse(0);
         return new TypedDecision(context.history().number(service) + 1, wallSeconds, node, what, why,
-                node == 0 ? 0 : restarts, kind);
+                node == 0 ? 0 : restarts, kind, node == 0 ? List.of() : context.troubles().quotedIn(service, why));
     }
 
     private DecisionKind kind(ServiceRecord before, ServiceRecord after, ServiceRequest asked) {

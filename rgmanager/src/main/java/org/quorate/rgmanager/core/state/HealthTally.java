@@ -16,7 +16,7 @@ public final class HealthTally {
     private Optional<Moment> failingSince = Optional.empty();
     /** The latest attempts that have all failed while the service was idle; at most the check's limit. */
     private int idleFailures;
-    /** The verdict after the last attempt. Only a pass ends {@link Verdict#FAILS}. */
+    /** The verdict after the last attempt. No failed attempt ends {@link Verdict#FAILS}. */
     private Verdict verdict = Verdict.OPEN;
 
     /** The state of a health check. */
@@ -24,7 +24,9 @@ public final class HealthTally {
         PASSES,
         /** There has been no attempt, or too few have failed. */
         OPEN,
-        FAILS
+        FAILS,
+        /** Its program cannot be run, which says nothing about the resource. */
+        UNUSABLE
     }
 
     public HealthTally(HealthCheck check) {
@@ -35,6 +37,13 @@ public final class HealthTally {
         failingSince = Optional.empty();
         idleFailures = 0;
         verdict = Verdict.PASSES;
+        return verdict;
+    }
+
+    /** The program could not be run. The count begins anew once it can. */
+    public Verdict unusable() {
+        passed();
+        verdict = Verdict.UNUSABLE;
         return verdict;
     }
 

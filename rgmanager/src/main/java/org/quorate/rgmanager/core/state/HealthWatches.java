@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.rgmanager.ResourceFact.Health;
+import org.quorate.protocol.rgmanager.ResourceFailure;
 import org.quorate.protocol.rgmanager.ServiceName;
+import org.quorate.rgmanager.core.agreement.GroupMessage;
 import org.quorate.rgmanager.core.state.HealthTally.Verdict;
 import org.quorate.rgmanager.core.state.ServicesEvent.HealthAnswered;
 import org.quorate.rgmanager.core.traversal.TraversalStep.RunAgent;
@@ -28,6 +31,10 @@ public final class HealthWatches {
     private final SortedMap<ServiceName, SortedMap<String, Watch>> watches = new TreeMap<>();
     /** By path, the target that has passed since that resource was started. It outlasts a pause of the watch. */
     private final SortedMap<String, String> passed = new TreeMap<>();
+    /** By path, the last answer of each check whose first pass a start is waiting for. */
+    private final SortedMap<String, String> awaited = new TreeMap<>();
+    /** By service, how many waiting orders members have told of; each only grows. */
+    private final SortedMap<ServiceName, Long> orders = new TreeMap<>();
     /** The number of the latest watch; only grows, so that a late answer of an ended one is ignored. */
     private long numbers;
 
@@ -100,7 +107,14 @@ public final class HealthWatches {
             passed(told.node(), watch.check);
         } else if (changed && told.verdict() == Verdict.FAILS) {
             watch.due = hasPassed(told.node(), watch);
-            if (!watch.due) {
+        }
+        if (told.verdict() == Verdict.UNUSABLE) {
+            watch.due = false;
+        }
+        if (told.verdict() == Verdict.FAILS || told.verdict() == Verdict.UNUSABLE) {
+            context.troubles().failed(told.service(), watch.failure(), new ResourceFailure(context.self(),
+                    watch.resource, ResourceFailure.HEALTH, ResourceFailure.Kind.FAILED, 0, told.answer()));
+            if (changed && !watch.due) {
                 alarm(told, watch);
             }
         }
@@ -124,6 +138,35 @@ public final class HealthWatches {
     /** The resource at this path is started or stopped, so its earlier passes mean nothing. */
     public void forgetPass(String path) {
         passed.remove(path);
+        awaited.remove(path);
+    }
+
+    /** A start waits for the check at this path, which has given this answer. Empty ends the wait. */
+    public void awaits(String path, Optional<String> answer) {
+        awaited.compute(path, (_, _) -> answer.orElse(null));
+    }
+
+    /** An order waits here, perhaps behind a start on another member. Release 0.6.0 could not read the message. */
+    public void orderWaits(ServiceName service) {
+        if (context.agreed() && context.members().installed().release() >= Epoch.THIS_RELEASE
+                && !context.configuration().healthChecked(service).isEmpty()) {
+            context.tell(new GroupMessage.OrderWaits(service));
+        }
+    }
+
+    /** A member has told of such an order. */
+    public void orderHeard(ServiceName service) {
+        orders.merge(service, 1L, Long::sum);
+    }
+
+    /** The number of such orders so far. */
+    public long orders(ServiceName service) {
+        return orders.getOrDefault(service, 0L);
+    }
+
+    /** Whether the agent has started a resource, and the start waits for its check. */
+    public boolean isAwaited(TreeNode use) {
+        return awaited.containsKey(use.path());
     }
 
     private boolean hasPassed(String path, Watch watch) {
@@ -154,13 +197,13 @@ public final class HealthWatches {
         return last(unit, use).map(told -> switch (told.verdict()) {
             case PASSES -> Health.PASSES;
             case OPEN -> Health.WAVERS;
-            case FAILS -> Health.FAILS;
-        }).orElse(Health.NONE);
+            case FAILS, UNUSABLE -> Health.FAILS;
+        }).orElse(isAwaited(use) ? Health.WAVERS : Health.NONE);
     }
 
     /** The latest answer of a resource's check; empty if there is none. */
     public String answer(ServiceName unit, TreeNode use) {
-        return last(unit, use).map(HealthAnswered::answer).orElse("");
+        return last(unit, use).map(HealthAnswered::answer).orElse(awaited.getOrDefault(use.path(), ""));
     }
 
     private Optional<HealthAnswered> last(ServiceName unit, TreeNode use) {

@@ -148,6 +148,11 @@ public final class RunningAgents {
     }
 
     private String words(Call call) {
+        if (call.agent().isHealthCheck()) {
+            // The wait consists of many short calls, whose times mean nothing to a reader.
+            return "the health check of " + call.agent().type() + ":" + call.agent().name() + " has yet to pass on "
+                    + context.nameOf(context.self());
+        }
         var limit = call.agent().timeout();
         return call.agent().subject() + " has been running on " + context.nameOf(context.self()) + " for "
                 + age(call).toSeconds() + " s; "

@@ -84,6 +84,9 @@ public final class ServiceSteps {
 
     /** A new epoch has come, and the records are still those of the last one. */
     public void installed(Epoch epoch) {
+        if (!epoch.quorate()) {
+            context.troubles().forgetOutages();
+        }
         // A node that has failed and started anew is among the departures, but is no victim.
         var lost = Stream.concat(epoch.left().stream().filter(gone -> !gone.clean()).map(Departure::id),
                 epoch.victims().stream().map(Victim::id).filter(id -> context.members().isMember(id.number())))

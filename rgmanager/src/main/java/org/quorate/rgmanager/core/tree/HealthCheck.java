@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.config.resource.HealthTarget;
 import org.quorate.config.xml.LeadingNumber;
+import org.quorate.protocol.rgmanager.ResourceFailure;
 import org.quorate.rgmanager.core.rule.AgentDuration;
 import org.quorate.rgmanager.core.rule.ConfigPath;
 
@@ -16,9 +17,11 @@ import org.quorate.rgmanager.core.rule.ConfigPath;
  */
 public record HealthCheck(String target, Duration interval, Duration timeout, int failures, Duration patience) {
     /** The operation of the call that waits for a pass after a start. No agent is asked for it. */
-    public static final String OPERATION = "health";
+    public static final String OPERATION = ResourceFailure.HEALTH;
     /** The exit code of that call if the check fails while the service is busy. */
     public static final int BUSY = 75;
+    /** Its exit code if the check's program cannot be run. */
+    public static final int UNUSABLE = 127;
 
     static Optional<HealthCheck> read(ConfigPath use) {
         return use.attribute(HealthTarget.ATTRIBUTE).filter(text -> HealthTarget.parse(text).isPresent())

@@ -5,6 +5,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.quorate.protocol.rgmanager.ResourceFailure;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ReplicatedServices;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -24,7 +25,6 @@ import org.quorate.time.Moment;
 final class HealthWait {
     /** A service that is busy, as with the recovery of a database, gets this many times its patience. */
     private static final int WHILE_BUSY = 5;
-    private static final Duration NOTICEABLE = Duration.ofSeconds(5);
 
     private final ServiceName service;
     private final CoreContext context;
@@ -84,6 +84,14 @@ final class HealthWait {
 
     /** One of its calls has ended. */
     Next after(RunAgent call, AgentEnded ended) {
+        var next = nextAfter(call, ended);
+        if (call.isHealthCheck() || !(next instanceof Call)) {
+            context.health().awaits(use.path(), Optional.of(ended.output()).filter(_ -> next instanceof Call));
+        }
+        return next;
+    }
+
+    private Next nextAfter(RunAgent call, AgentEnded ended) {
         var check = check();
         if (check.isEmpty() || ended.cause() == AgentEnded.Cause.CANCELLED || isInterrupted()) {
             return new Started(Optional.empty());
@@ -103,11 +111,18 @@ final class HealthWait {
             exits = use.checks().exits();
             return new Call(RunAgent.of(use, "status", 0).orElse(again.call()));
         }
+        if (ended.exitCode() == HealthCheck.UNUSABLE) {
+            String why = "the health check of " + use.resource().fullName() + " cannot be run: " + ended.output();
+            remember(why, ResourceFailure.Kind.FAILED, ended.output());
+            return underAlarm(check.get(), why);
+        }
         busyAt = ended.exitCode() == HealthCheck.BUSY ? context.now() : busyAt;
-        if (!told && began.until(context.now()).compareTo(NOTICEABLE) >= 0) {
+        if (!told && began.until(context.now()).compareTo(quietTime(check.get())) >= 0) {
             told = true;
-            new Decisions(context).tellOnce(service, "wait for the health check of " + use.resource().fullName(),
-                    "it has not passed since the start on " + context.nameOf(context.self()) + ": " + ended.output());
+            String why = "it has not passed since the start on " + context.nameOf(context.self()) + ": "
+                    + ended.output();
+            remember(why, ResourceFailure.Kind.AWAITED, ended.output());
+            new Decisions(context).tellOnce(service, "wait for the health check of " + use.resource().fullName(), why);
         }
         return judge(check.get(), ended.output()).orElse(again);
     }
@@ -120,11 +135,22 @@ final class HealthWait {
         }
         String why = "the health check of " + use.resource().fullName() + " has not passed within "
                 + waited.toSeconds() + " s: " + answer;
+        remember(why, ResourceFailure.Kind.TIMED_OUT, answer);
         if (idle && hasBetterPlace()) {
             return Optional.of(new Failed(why));
         }
+        return Optional.of(underAlarm(check, why));
+    }
+
+    private Next underAlarm(HealthCheck check, String why) {
         context.health().alarms().raise(service, use.path(), check, why);
-        return Optional.of(new Started(Optional.of(why)));
+        return new Started(Optional.of(why));
+    }
+
+    private void remember(String line, ResourceFailure.Kind kind, String answer) {
+        context.troubles().failed(service, line, new ResourceFailure(context.self(), use.resource().fullName(),
+                ResourceFailure.HEALTH, kind,
+                kind == ResourceFailure.Kind.FAILED ? 0 : (int) began.until(context.now()).toSeconds(), answer));
     }
 
     /** A service has to be idle for as long as it would take a hang to be noticed. */

@@ -2,6 +2,7 @@ package org.quorate.rgmanager.core.worker;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.protocol.rgmanager.ResourceFailure;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.core.policy.ServiceConfiguration;
 import org.quorate.rgmanager.core.state.CoreContext;
@@ -32,11 +33,19 @@ final class TraversalFailures {
 
     void add(TraversalStep.RunAgent agent, ServicesEvent.AgentEnded ended) {
         String output = ended.output();
-        add(agent, switch (ended.cause()) {
+        String line = switch (ended.cause()) {
             case EXITED -> agent.failure(ended.exitCode()) + (output.isEmpty() ? "" : ": " + output);
             case TIMED_OUT -> agent.timedOut() + (output.isEmpty() ? "" : "; last output: " + output);
             case CANCELLED -> agent.subject() + " was cancelled";
-        });
+        };
+        boolean exited = ended.cause() == ServicesEvent.AgentEnded.Cause.EXITED;
+        if (ended.cause() != ServicesEvent.AgentEnded.Cause.CANCELLED) {
+            context.troubles().failed(service, line, new ResourceFailure(context.self(),
+                    agent.type() + ":" + agent.name(), agent.operation(),
+                    exited ? ResourceFailure.Kind.EXITED : ResourceFailure.Kind.TIMED_OUT,
+                    exited ? ended.exitCode() : (int) agent.timeout().toSeconds(), output));
+        }
+        add(agent, line);
     }
 
     void add(TraversalStep.RunAgent agent, String line) {

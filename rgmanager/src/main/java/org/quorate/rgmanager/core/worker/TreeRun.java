@@ -89,7 +89,8 @@ final class TreeRun {
 
     /** It waits for no health check while this is true; before it begins. */
     void makeWayWhile(BooleanSupplier moveWaits) {
-        isMoveWaiting = moveWaits;
+        long orders = context.health().orders(service);
+        isMoveWaiting = () -> moveWaits.getAsBoolean() || context.health().orders(service) > orders;
     }
 
     /** Makes it a precaution, which may wait; before it begins. */

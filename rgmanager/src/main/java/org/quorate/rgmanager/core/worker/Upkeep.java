@@ -6,10 +6,13 @@ import static org.quorate.protocol.rgmanager.ServiceState.DISABLED;
 import static org.quorate.protocol.rgmanager.ServiceState.MIGRATING;
 import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 
+import java.time.Duration;
+import java.util.Optional;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServiceRecord;
 import org.quorate.rgmanager.core.policy.SightingRules;
 import org.quorate.rgmanager.core.state.CoreContext;
+import org.quorate.time.Moment;
 
 /** The duties of a worker that has no job: the locks follow the record, and what runs here is completed and checked. */
 final class Upkeep {
@@ -25,6 +28,8 @@ final class Upkeep {
     private boolean swept;
     /** Whether the service runs here without what an update has added, or what a repair has stopped. */
     private boolean growing;
+    /** Since when the running service has waited for that; present only with {@link #growing}. */
+    private Optional<Moment> growingSince = Optional.empty();
 
     Upkeep(ServiceName service, CoreContext context, Worker worker, RunPermission permission, OperatedTree tree,
             MigrationTargets sending, StatusChecks checks) {
@@ -41,6 +46,12 @@ final class Upkeep {
     /** The service has resources that are to start when their locks are held, and no stray copy is left. */
     void growLater() {
         growing = true;
+        growingSince = growingSince.or(() -> Optional.of(context.now()));
+    }
+
+    /** For how long the service has run here without resources that are to start. */
+    Optional<Duration> growthAwaited() {
+        return growingSince.filter(_ -> checks.isSupervised()).map(since -> since.until(context.now()));
     }
 
     /** Brings the locks into line with the record, and begins the jobs that are due. */
@@ -64,6 +75,9 @@ final class Upkeep {
             }
         }
         boolean mine = context.agreed() && record().owner() == context.self() && record().is(STARTED, MIGRATING);
+        if (context.agreed() && !mine) {
+            growingSince = Optional.empty();
+        }
         if (mine && !lock.isHeld()) {
             // It came here by itself, or was sent: it runs, and its lock has to follow.
             lock.takeUnlessAsked();
@@ -98,6 +112,7 @@ final class Upkeep {
                 && new SightingRules(context, service).againstGrowth().isEmpty()
                 && !context.startProbes().requestIfDue(service)) {
             growing = false;
+            growingSince = Optional.empty();
             worker.accept(Job.own(CONDITIONAL_START, 0, "its missing resources have stopped elsewhere"));
         }
     }

@@ -10,6 +10,7 @@ import static org.quorate.protocol.rgmanager.ServiceState.FAILED;
 import static org.quorate.protocol.rgmanager.ServiceState.STARTED;
 import static org.quorate.protocol.rgmanager.ServiceState.STOPPED;
 
+import java.time.Duration;
 import java.util.Optional;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.protocol.rgmanager.ServicePhrases;
@@ -141,6 +142,11 @@ public final class Worker {
         lookAtLock();
     }
 
+    /** As {@link Upkeep#growthAwaited}. */
+    public Optional<Duration> growthAwaited() {
+        return upkeep.growthAwaited();
+    }
+
     /** The configuration that what runs of the service is operated by, if that is another one than the one in use. */
     public Optional<ServiceConfiguration> keptConfiguration() {
         return tree.kept();
@@ -242,7 +248,17 @@ public final class Worker {
         if (runner.isFree()) {
             next();
         } else {
+            if (job.endsWaiting() || job.isOrderedMove()) {
+                tellOfOrder();
+            }
             lockWait.yieldTo(job);
+        }
+    }
+
+    /** A start on this node finds the order in the queue. One that another member runs for this worker has to hear. */
+    private void tellOfOrder() {
+        if (runner.waiting() instanceof WaitCondition.Reply(_, boolean starts) && starts) {
+            context.health().orderWaits(service);
         }
     }
 

@@ -41,7 +41,8 @@ public final class JsonText {
         return text + "\n";
     }
 
-    private static void write(Object value, JsonGenerator out) {
+    /** Writes such a value into a document that is being written. */
+    public static void write(Object value, JsonGenerator out) {
         // Not a pattern switch, which generates a class in each run.
         if (value == null) {
             out.writeNull();

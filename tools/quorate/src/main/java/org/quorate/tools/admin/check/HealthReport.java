@@ -18,6 +18,7 @@ import org.quorate.health.Evidence;
 import org.quorate.health.Health;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
+import org.quorate.health.Remedy;
 import org.quorate.health.Severity;
 import org.quorate.health.Survey;
 import org.quorate.health.read.StatusReader;
@@ -28,6 +29,7 @@ import org.quorate.protocol.rgmanager.ServiceState;
 import org.quorate.system.Paths;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.cli.Display;
+import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
 import org.quorate.wire.server.StatusSocket;
 import org.quorate.wording.Prose;
@@ -109,6 +111,13 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         return text(withNotices, Display.PLAIN);
     }
 
+    /** The problem of a service that no node could start has the failures of all nodes. */
+    private boolean isToldElsewhere(HealthProblem problem) {
+        return problem.is(ProblemKind.START_FAILED) && health.problems().stream().anyMatch(one ->
+                one.isAdvised(Remedy.AWAIT_RETRY) && one.subject().equals(problem.subject())
+                        && !one.failures().isEmpty());
+    }
+
     /** The first line stands alone, since monitoring often shows no other, and is never wrapped. */
     String text(boolean withNotices, Display display) {
         var accepted = health.problems().stream().filter(HealthProblem::accepted).toList();
@@ -119,9 +128,8 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         for (var problem : withNotices ? health.problems() : Stream.concat(serious.stream(), accepted.stream())
                 .toList()) {
             lines.addAll(heading(problem, problem.title() + origin(problem), display));
-            if (!problem.cause().isEmpty()) {
-                lines.addAll(display.wrapped(INDENT, INDENT, "Cause: " + problem.cause()));
-            }
+            FailureText.causes(problem).stream().filter(_ -> !isToldElsewhere(problem)).forEach(cause ->
+                    lines.addAll(display.wrapped(INDENT, INDENT, FailureText.label(problem) + ": " + cause)));
             lines.addAll(display.wrapped(INDENT, INDENT, problem.accepted()
                     ? Prose.plain("Until " + Instant.ofEpochMilli(problem.acceptedUntilMs()) + ": "
                             + problem.acceptedReason())
@@ -263,6 +271,8 @@ public record HealthReport(ClusterStatus status, Health health, long nowMs) {
         out.writeStringProperty("acceptedReason", problem.acceptedReason());
         out.writeName("command");
         out.writeArray(problem.command().toArray(String[]::new), 0, problem.command().size());
+        out.writeName("failures");
+        JsonText.write(FailureText.json(problem), out);
         out.writeEndObject();
     }
 

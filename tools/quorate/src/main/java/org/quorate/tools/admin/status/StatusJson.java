@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.quorate.health.FrozenFiles;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
+import org.quorate.tools.admin.check.FailureText;
 import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.cli.JsonText;
 
@@ -20,7 +21,8 @@ record StatusJson(HealthReport report, Optional<LatestFault> fault, Optional<Res
                         "needed", quorum.needed(), "expected", quorum.expected()),
                 "problems", report.health().problems().stream().map(one -> JsonText.object("kind", one.kind(),
                         "severity", one.severity(), "subject", one.subject(), "title", one.title(),
-                        "cause", one.cause(), "remedy", one.remedy(), "command", one.command())).toList(),
+                        "cause", one.cause(), "remedy", one.remedy(), "command", one.command(),
+                        "failures", FailureText.json(one))).toList(),
                 "nodes", status.nodes().stream().map(one -> JsonText.object("name", one.name(), "state", one.state(),
                         "rgmanager", one.rgmanager(), "drained", one.maintenance(),
                         "paused", status.isHandsOff(one.name()))).toList(),

@@ -7,6 +7,7 @@ import java.util.function.LongFunction;
 import org.quorate.health.HealthProblem;
 import org.quorate.health.ProblemKind;
 import org.quorate.protocol.rgmanager.ServiceState;
+import org.quorate.tools.admin.check.FailureText;
 import org.quorate.wording.Prose;
 
 /**
@@ -60,6 +61,10 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
     }
 
     private List<Prose> causes() {
+        if (topic.alike().size() == 1 && !topic.first().failures().isEmpty()) {
+            return FailureText.causes(topic.first()).stream().limit(Topic.FEW).map(one -> Prose.of("Cause: {0}", one))
+                    .toList();
+        }
         if (!topic.failedStarts().isEmpty()) {
             return causes(topic.failedStarts(), topic.failedStarts().stream().map(HealthProblem::node).toList());
         }
@@ -68,19 +73,21 @@ record TopicText(Topic topic, String self, LongFunction<String> time) {
 
     /** Causes that differ only in the name of their own node or service are quoted once. */
     private List<Prose> causes(List<HealthProblem> problems, List<String> labels) {
+        var causes = problems.stream().map(one -> String.join("; ", FailureText.causes(one))).toList();
+        String word = FailureText.label(problems.getFirst());
         var alike = new LinkedHashMap<String, List<Integer>>();
         for (int at = 0; at < problems.size(); at++) {
-            alike.computeIfAbsent(problems.get(at).cause().replace(labels.get(at), ""), _ -> new ArrayList<>()).add(at);
+            alike.computeIfAbsent(causes.get(at).replace(labels.get(at), ""), _ -> new ArrayList<>()).add(at);
         }
         alike.remove("");
         return alike.values().stream().limit(Topic.FEW).map(places -> {
-            String cause = problems.get(places.getFirst()).cause();
+            String cause = causes.get(places.getFirst());
             var own = places.stream().map(labels::get).toList();
             if (own.size() > 1 && cause.contains(own.getFirst())) {
-                return Prose.of("Cause: {0}; likewise for {1}", cause, some(own.subList(1, own.size())));
+                return Prose.of(word + ": {0}; likewise for {1}", cause, some(own.subList(1, own.size())));
             }
-            return own.size() == problems.size() && topic.failedStarts().isEmpty() ? Prose.of("Cause: {0}", cause)
-                    : Prose.of("Cause for {0}: {1}", some(own), cause);
+            return own.size() == problems.size() && topic.failedStarts().isEmpty() ? Prose.of(word + ": {0}", cause)
+                    : Prose.of(word + " for {0}: {1}", some(own), cause);
         }).toList();
     }
 

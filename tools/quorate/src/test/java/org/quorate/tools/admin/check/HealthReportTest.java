@@ -79,7 +79,7 @@ class HealthReportTest {
         var status = new ClusterStatus("c", "n1", 1, new ClusterStatus.Quorum(1, true, 1, 1, 1, 0), List.of(), true,
                 true, List.of(), List.of(), new Evidence(List.of(), Map.of(), List.of(), List.of(),
                         List.of(new AcceptedWarning("locked", "", 999_000, "a drill")), testedMs, List.of(),
-                        List.of()));
+                        List.of(), List.of()));
         var report = new HealthReport(status, Health.of(Survey.local(status)), 181_000);
         assertThat(report.text(false).lines()).containsExactly(
                 "OK: c is well, but for accepted warnings: 1; nodes: 0, services running: 0 of 0, notices: " + ending,

@@ -115,7 +115,7 @@ final class Scene {
         var counted = quorum.orElse(new ClusterStatus.Quorum(1, members >= 2, members, 2, 3, -1));
         var status = new ClusterStatus("shop", "n1", 7, counted, List.copyOf(nodes.values()), counted.quorate(), false,
                 services, instances,
-                new Evidence(List.of(), causes, findings, waits, accepted, 0, List.of(), List.of()));
+                new Evidence(List.of(), causes, findings, waits, accepted, 0, List.of(), List.of(), List.of()));
         return new Snapshot(new HealthReport(status, Health.of(Survey.local(status)), NOW_MS), Optional.empty(), all,
                 resources, false).orWith(History.of(events, List.of()).latestFault().map(LatestFault::of));
     }

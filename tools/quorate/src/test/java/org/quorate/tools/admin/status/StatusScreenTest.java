@@ -137,7 +137,7 @@ class StatusScreenTest {
                 What to do about web:
                     Cause: it did not start on n1 (no such database); likewise for n2, n3
                     Its start has failed on every node that may run it. Remove the cause; the
-                    cluster tries again by itself.
+                    cluster tries again by itself, and quorate service start web tries at once.
                 """);
     }
 
