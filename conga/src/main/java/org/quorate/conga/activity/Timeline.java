@@ -100,7 +100,7 @@ public final class Timeline {
             case ClusterEvent.ConfigChanged change -> follow(at, change);
             case ClusterEvent.WalkChanged change -> add(at, "walk", change.walk(), switch (change.stage()) {
                 case BEGAN, STEP -> "running";
-                case FINISHED -> "finished";
+                case FINISHED -> change.aborted() ? "aborted" : "finished";
                 case FAILED -> "failed";
             }, "");
             case ServiceChanged change when !change.instance() -> follow(at, change);

@@ -31,13 +31,18 @@ public record CommandFiles(Path stem) {
         return builder;
     }
 
+    /** The same for a user of the console, whom the record of events then names. */
+    public ProcessBuilder process(Paths paths, List<String> command, String by) {
+        var builder = process(paths, command);
+        builder.environment().put("QUORATE_USER", by.replace('\0', ' '));
+        return builder;
+    }
+
     /** A process of {@code quorate} for a user of the console. Its report has a file of its own. */
     public ProcessBuilder process(Paths paths, List<String> command, String by, ConfigText input) throws IOException {
-        var builder = process(paths, command).redirectErrorStream(false)
+        return process(paths, command, by).redirectErrorStream(false)
                 .redirectInput(privateFile("in", input.bytes()))
                 .redirectOutput(privateFile("report", new byte[0])).redirectError(privateFile("out", new byte[0]));
-        builder.environment().put("QUORATE_USER", by);
-        return builder;
     }
 
     /** The end of the output, without colours. */

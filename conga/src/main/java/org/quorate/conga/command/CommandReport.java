@@ -16,7 +16,7 @@ public record CommandReport(String result, String message, List<String> notes, L
     private static final String FAILED = "failed";
 
     /** The effect on one service. */
-    public record Service(String name, boolean interrupted, boolean stranded, List<String> lines) {}
+    public record Service(String name, boolean interrupted, boolean stranded, boolean stops, List<String> lines) {}
 
     /** Reads a command's output. If it has died without a report, it has failed for the given reason. */
     public static CommandReport read(Path output, String otherwise) {
@@ -38,7 +38,7 @@ public record CommandReport(String result, String message, List<String> notes, L
     public CommandReport filtered(UnaryOperator<String> filter) {
         UnaryOperator<List<String>> each = lines -> lines.stream().map(filter).toList();
         return new CommandReport(result, filter.apply(message), each.apply(notes), services.stream()
-                .map(one -> new Service(one.name(), one.interrupted(), one.stranded(), each.apply(one.lines())))
-                .toList(), each.apply(needsForce), needsOptions, undo);
+                .map(one -> new Service(one.name(), one.interrupted(), one.stranded(), one.stops(),
+                        each.apply(one.lines()))).toList(), each.apply(needsForce), needsOptions, undo);
     }
 }

@@ -123,7 +123,7 @@ public final class Tasks {
         var files = filesOf(order.id());
         var builder = called.isPresent()
                 ? files.process(paths, command, called.get().order().by(), called.get().order().input())
-                : files.process(paths, command);
+                : files.process(paths, command, order.by());
         var process = ChildProcess.start(builder).process();
         children.add(task.id());
         process.onExit().thenRun(() -> {

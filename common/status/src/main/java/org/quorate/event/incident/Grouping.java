@@ -55,6 +55,8 @@ final class Grouping {
     private final Map<String, Integer> hungChecks = new HashMap<>();
     /** The latest command of each node, with its event. */
     private final Map<String, Command> commands = new HashMap<>();
+    /** The command of each node before that one, if it had given no order when the latest came. */
+    private final Map<String, Command> overtaken = new HashMap<>();
     private Optional<Group> latestLoss = Optional.empty();
     private Optional<Group> latestMembership = Optional.empty();
     private Optional<Group> walk = Optional.empty();
@@ -260,7 +262,7 @@ final class Grouping {
     }
 
     private Group order(Ordered order) {
-        var group = openWalk().or(() -> commandOf(seer(), TOGETHER))
+        var group = openWalk().or(() -> commandOf(seer(), TOGETHER).map(latest -> ownCommand(order, latest)))
                 .orElseGet(() -> begin(Kind.ORDER, Long.toString(now.atMillis()), order.subject()));
         if (group.is(Kind.ORDER) && group.subjects().isEmpty() && !order.subject().isEmpty()) {
             group.isAbout(order.subject());
@@ -270,9 +272,18 @@ final class Grouping {
         return group;
     }
 
+    /** Two commands that run at once both come before their orders, and each order gets one of them. */
+    private Group ownCommand(Ordered order, Group latest) {
+        boolean taken = !latest.subjects().isEmpty() && !latest.subjects().contains(order.subject());
+        return Optional.ofNullable(overtaken.get(seer())).filter(one -> taken && isNear(one.atMillis(), TOGETHER))
+                .map(Command::group).filter(group -> group.root() == group && group.is(Kind.ORDER)
+                        && group.subjects().isEmpty()).orElse(latest);
+    }
+
     private Group command() {
         var group = openWalk().orElseGet(() -> begin(Kind.ORDER, Long.toString(now.atMillis()), ""));
-        commands.put(seer(), new Command(group, now.atMillis()));
+        var earlier = commands.put(seer(), new Command(group, now.atMillis()));
+        overtaken.compute(seer(), (_, _) -> earlier != null && earlier.group().subjects().isEmpty() ? earlier : null);
         return group;
     }
 

@@ -34,8 +34,9 @@ public record History(List<HistoryEvent> events, List<Incident> incidents, List<
 
     /** Merges the nodes' records. The first node's clock counts, and shows {@code nowMillis}. */
     public static History of(List<NodeEvents> records, long nowMillis) {
-        return of(Merge.of(records, nowMillis), records.stream().map(one -> new Source(one.node(), one.problem(),
-                one.aheadMillis(), one.fromMillis() == 0 ? 0 : one.fromMillis() - one.aheadMillis())).toList());
+        return of(Persons.named(Merge.of(records, nowMillis)), records.stream().map(one -> new Source(one.node(),
+                one.problem(), one.aheadMillis(), one.fromMillis() == 0 ? 0 : one.fromMillis() - one.aheadMillis()))
+                .toList());
     }
 
     /**

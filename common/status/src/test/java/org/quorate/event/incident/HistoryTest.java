@@ -287,4 +287,16 @@ class HistoryTest {
             assertThat(history.incidents()).as("seed %d", seed).map(Incident::id).doesNotHaveDuplicates();
         }
     }
+
+    @Test
+    void twoCommandsAtOnceEachKeepTheirService() {
+        assertThat(incidents("""
+                100 a command move
+                101 a command move
+                102 a order web RELOCATE
+                103 a order db RELOCATE
+                104 ab STOPPING web a
+                105 ab STOPPING db a
+                """)).containsExactly("ORDER [db] [100, 103, 105] db:a105-0", "ORDER [web] [101, 102, 104] web:a104-0");
+    }
 }

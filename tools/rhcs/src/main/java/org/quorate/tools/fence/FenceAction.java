@@ -20,6 +20,7 @@ import org.quorate.margin.report.PeakReports;
 import org.quorate.protocol.fence.FenceRequest;
 import org.quorate.protocol.fence.MethodTime;
 import org.quorate.system.Paths;
+import org.quorate.tools.given.GivenCommands;
 
 /**
  * Runs one node's fence agents for fence_node.
@@ -98,7 +99,7 @@ public record FenceAction(AgentCatalogue catalogue, NodeConfig node, Report each
             throws InterruptedException {
         var recorder = EventRecorder.ofCommand(paths);
         if (!methods.isEmpty()) {
-            recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", System.getProperty("user.name"), ""));
+            recorder.recordNow(new Ordered(Ordered.Verb.FENCE, node.name(), "", GivenCommands.caller(), ""));
         }
         for (int method : methods) {
             var devices = node.methods().get(method).devices();

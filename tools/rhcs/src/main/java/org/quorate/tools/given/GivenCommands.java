@@ -14,6 +14,11 @@ public record GivenCommands(Paths paths) {
         return login.isEmpty() || login.equals(user) ? user : user + " (" + login + ")";
     }
 
+    /** The login in a result of {@link #caller}; the user if it has none. */
+    public static String loginOf(String caller) {
+        return caller.replaceFirst("^\\S+ \\((.*)\\)$", "$1");
+    }
+
     /** Records a command that is about to act. The words must not include its arguments. */
     public void record(String words) {
         EventRecorder.ofCommand(paths).recordNow(new ClusterEvent.CommandGiven(words, caller()));

@@ -21,11 +21,25 @@ import org.quorate.system.Paths;
 import org.quorate.tools.cli.Errno;
 import org.quorate.wording.Wording;
 
-/** The cluster.conf that was in force when a command began. A later update by another makes its own fail. */
-public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
+/**
+ * The cluster.conf that was in force when a command began. A later update by another makes its own fail.
+ *
+ * @param person the login that the history names for an update; empty for the caller's
+ */
+public record ActiveConfig(Paths paths, Draft draft, ClusterConfig config, Optional<String> person) {
     /** The name under which the daemons know this command. */
     public static final String PROGRAM = "quorate";
     static final Duration DAEMON_LIMIT = Duration.ofSeconds(10);
+
+    /** The file for a command that acts for its caller. */
+    public ActiveConfig(Paths paths, Draft draft, ClusterConfig config) {
+        this(paths, draft, config, Optional.empty());
+    }
+
+    /** The same for a process that acts for somebody else, as the driver of a drill does. */
+    public ActiveConfig onBehalfOf(String login) {
+        return new ActiveConfig(paths, draft, config, Optional.of(login));
+    }
 
     /** Asks ccsd, which answers only root. */
     public static ActiveConfig read(Paths paths) throws IOException {

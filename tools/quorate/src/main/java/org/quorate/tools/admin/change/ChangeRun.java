@@ -59,7 +59,7 @@ record ChangeRun(boolean dryRun, Consent consent, Undoing undoing, Paths paths, 
                     "changed", changed, "message", message,
                     "notes", effect.notes(), "services", effect.services().stream().map(one -> JsonText.object(
                             "name", one.name(), "interrupted", one.interrupted(), "stranded", one.stranded(),
-                            "lines", one.lines())).toList(),
+                            "stops", one.stops(), "lines", one.lines())).toList(),
                     "needsForce", effect.objections(), "needsOptions", Consent.optionsFor(effect.allObjections()),
                     "undo", wayBack(change).filter(_ -> changed).map(PlannedChange.Undo::words).orElse(List.of())));
         }

@@ -159,7 +159,8 @@ public record ConfigChange(ActiveConfig active, Draft draft, String how, Optiona
         BusyServices.beforeUpdate(paths, ActiveConfig.PROGRAM, System.err).forEach(progress::println);
         try (var ccsd = ActiveConfig.connect(paths);
                 var _ = WaitReporter.atTerminal(() -> "the members are storing the new cluster.conf")) {
-            var updated = ccsd.update(new CcsRequest.Update(next(), Login.ofCaller(), how, despiteDangers));
+            var updated = ccsd.update(new CcsRequest.Update(next(), active.person().orElseGet(Login::ofCaller), how,
+                    despiteDangers));
             progress.println("Version " + updated.to() + " of cluster.conf is in force.");
             updated.troubles().forEach(trouble -> progress.println("Warning: it is not on the disk of " + trouble));
             tellCman(updated.to(), progress);

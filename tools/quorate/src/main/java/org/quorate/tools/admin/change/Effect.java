@@ -41,8 +41,14 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
      *
      * @param interrupted whether something of it that runs is stopped, if only for a moment
      * @param stranded    whether it runs now and not afterwards, although nobody has asked for that
+     * @param stops       whether it runs now and not afterwards, as somebody has asked
      */
-    public record Service(String name, boolean interrupted, boolean stranded, List<String> lines) {}
+    public record Service(String name, boolean interrupted, boolean stranded, boolean stops, List<String> lines) {
+        /** The effect on a service whose stop nobody has asked for. */
+        public Service(String name, boolean interrupted, boolean stranded, List<String> lines) {
+            this(name, interrupted, stranded, false, lines);
+        }
+    }
 
     public Effect {
         notes = List.copyOf(notes);
@@ -70,7 +76,8 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
         var pauses = preview.pauses().stream().collect(Collectors.groupingBy(Supervision::service));
         return new Effect(preview.notes().stream().map(note -> NOTE + note).toList(), preview.services()
                 .stream().map(change -> new Service(change.service().text(), change.interrupts(),
-                        Preview.strands(change), Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
+                        Preview.strands(change), change.interrupts() && change.kind() == ServiceChange.Kind.REMOVED,
+                        Stream.concat(pauses.getOrDefault(change.service(), List.of()).stream()
                                 .map(Supervision::line), lines(change, config).stream()).toList()))
                 .filter(service -> !service.lines().isEmpty()).toList(),
                 Stream.concat(Key.ABANDONED.each(abandoning(preview)).stream(),
@@ -169,7 +176,8 @@ public record Effect(List<String> notes, List<Service> services, List<Objection>
     /** This effect for a user who has asked that these services stop. */
     public Effect meaningToStop(Predicate<String> meant) {
         return new Effect(notes, services.stream().map(one -> new Service(one.name(), one.interrupted(),
-                one.stranded() && !meant.test(one.name()), one.lines())).toList(), risks, failures, others);
+                one.stranded() && !meant.test(one.name()), one.stops() || one.interrupted() && meant.test(one.name()),
+                one.lines())).toList(), risks, failures, others);
     }
 
     /** The texts of {@link #allObjections}. */

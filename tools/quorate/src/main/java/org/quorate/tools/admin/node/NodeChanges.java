@@ -43,7 +43,13 @@ public final class NodeChanges {
 
     /** Reads the state of the cluster. */
     public NodeChanges(Paths paths, NodeSteps steps) throws IOException {
-        active = ActiveConfig.read(paths);
+        this(ActiveConfig.read(paths), steps);
+    }
+
+    /** The same for a cluster.conf that has just been read. */
+    public NodeChanges(ActiveConfig active, NodeSteps steps) throws IOException {
+        var paths = active.paths();
+        this.active = active;
         drafts = new NodeDrafts(active.draft(), AgentCatalogue.of(paths)::metadataIfInstalled);
         status = active.quorateStatus();
         this.steps = steps;

@@ -10,6 +10,7 @@ import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.lastrelease.SoftDrains;
 import org.quorate.tools.admin.node.NodeChanges;
 import org.quorate.tools.admin.remote.NodeSteps;
+import org.quorate.tools.given.GivenCommands;
 import org.quorate.walk.Outage;
 import org.quorate.walk.WalkStore;
 
@@ -100,7 +101,8 @@ record Drains(StepContext context) {
     }
 
     private NodeChanges changes() throws IOException {
-        return new NodeChanges(context.paths(), NodeSteps.inCluster(context.paths(), context.terms().timeout()));
+        var active = ActiveConfig.read(context.paths()).onBehalfOf(GivenCommands.loginOf(context.terms().by()));
+        return new NodeChanges(active, NodeSteps.inCluster(context.paths(), context.terms().timeout()));
     }
 
     private boolean isDrained() throws IOException {

@@ -62,7 +62,8 @@ final class DriverLog implements Walk.Progress {
 
     static WalkChanged event(Journal journal, WalkChanged.Stage stage, String node, String text) {
         return new WalkChanged(journal.mode().patches() ? "patch" : "drill", stage, node, text,
-                journal.terms().map(Journal.Terms::by).orElse(""));
+                journal.terms().map(Journal.Terms::by).orElse(""),
+                stage == WalkChanged.Stage.FINISHED && journal.isAborted());
     }
 
     /** The last line that the present step has written about its wait. */
@@ -111,8 +112,9 @@ final class DriverLog implements Walk.Progress {
                 .map(one -> " " + Names.shortName(one.getKey()) + " was down for "
                         + ReportText.seconds(Math.max(1, ReportText.total(one.getValue()))) + ".")
                 .collect(Collectors.joining());
-        String text = end.message() + (end.message().endsWith(".") ? "" : ".") + outages;
-        line(text);
+        String text = end.message() + (end.message().endsWith(".") ? "" : ".");
+        line(text + outages);
+        // The record has the outages already, by the steps of the services.
         recorder.recordNow(event(journal, end.result() == Conclusion.Result.FAILED ? WalkChanged.Stage.FAILED
                 : WalkChanged.Stage.FINISHED, "", text));
     }
