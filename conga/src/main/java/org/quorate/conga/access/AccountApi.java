@@ -22,9 +22,10 @@ final class AccountApi {
     private final Accounts accounts;
     private final Sessions sessions;
     private final InstantSource clock;
+    private final Guard.Belongings belongings;
 
-    /** An empty password keeps the present one. */
-    private record User(boolean system, String password, Map<String, Role> roles) {}
+    /** An empty password keeps the present one. With {@code create}, a name that is taken is refused. */
+    private record User(boolean system, String password, Map<String, Role> roles, boolean create) {}
 
     private record Password(String password) {}
 
@@ -37,7 +38,9 @@ final class AccountApi {
     private record ListedToken(String id, String name, long expiresMs, Map<String, Role> roles, List<String> sources,
             long usedMs, String usedFrom) {}
 
-    AccountApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions, InstantSource clock) {
+    AccountApi(Router<Permission> router, Guard guard, Accounts accounts, Sessions sessions, InstantSource clock,
+            Guard.Belongings belongings) {
+        this.belongings = belongings;
         this.guard = guard;
         this.accounts = accounts;
         this.sessions = sessions;
@@ -50,6 +53,7 @@ final class AccountApi {
         router.action("DELETE", "/api/v1/users/{user}", Permission.ADMIN, call -> {
             accounts.change(call.parameter("user"), _ -> Optional.empty());
             sessions.end(call.parameter("user"), _ -> true);
+            belongings.discard(call.parameter("user"));
         }).summary("Remove a user or @group");
         router.action("PUT", "/api/v1/password", Permission.SELF, this::changePassword)
                 .summary("Change your password").takes(Password.class);
@@ -68,11 +72,23 @@ final class AccountApi {
         String name = call.parameter("user");
         var user = call.body(User.class);
         call.describe(user.roles().toString());
-        String before = accounts.find(name).map(Account::hash).orElse("");
+        var present = accounts.find(name);
+        String before = present.map(Account::hash).orElse("");
         boolean kept = user.password().isEmpty() && !before.isEmpty();
         String hash = user.system() ? "" : kept ? before : Account.hashOf(user.password());
-        accounts.change(name, old ->
-                Optional.of(new Account(name, hash, user.roles(), old.map(Account::tokens).orElse(List.of()))));
+        if (name.equals(call.user()) && hash.isEmpty() != before.isEmpty()) {
+            guard.requireUsable(new Account(name, hash, user.roles(), List.of()), call);
+        }
+        accounts.change(name, old -> {
+            if (user.create() && old.isPresent()) {
+                throw ApiException.conflict("this user exists already; choose another name, or change that user");
+            }
+            return Optional.of(new Account(name, hash, user.roles(), old.map(Account::tokens).orElse(List.of())));
+        });
+        if (present.isEmpty() && !hash.isEmpty()) {
+            // A member of a system group may have had the name.
+            belongings.discard(name);
+        }
         if (!hash.equals(before)) {
             endOtherSessions(call, name);
         }

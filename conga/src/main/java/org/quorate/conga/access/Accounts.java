@@ -71,14 +71,22 @@ public final class Accounts {
         Json.store(folder.resolve("setup.json"), Tokens.digest(token));
     }
 
-    /** Creates or replaces an administrator if the token is right, and uses the token up. */
-    synchronized boolean setUp(String token, String name, String password) throws IOException {
+    /** Refuses an account by an {@link ApiException}. */
+    @FunctionalInterface
+    interface Check {
+        void require(Account account) throws IOException;
+    }
+
+    /** Creates or replaces an administrator if the token is right and the account usable, and uses the token up. */
+    synchronized boolean setUp(String token, String name, String password, Check usable) throws IOException {
         var file = folder.resolve("setup.json");
         if (!Tokens.matches(Tokens.digest(token), Json.load(file, String.class).orElse(""))) {
             return false;
         }
-        change(name, _ -> Optional.of(new Account(name, password.isEmpty() ? "" : Account.hashOf(password),
-                Map.of(Account.EVERYWHERE, Role.CONSOLE_ADMIN), List.of())));
+        var account = new Account(name, password.isEmpty() ? "" : Account.hashOf(password),
+                Map.of(Account.EVERYWHERE, Role.CONSOLE_ADMIN), List.of());
+        usable.require(account);
+        change(name, _ -> Optional.of(account));
         Files.delete(file);
         return true;
     }

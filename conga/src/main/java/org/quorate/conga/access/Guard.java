@@ -27,15 +27,21 @@ public final class Guard {
     private final Sessions sessions;
     private final InstantSource clock;
 
+    /** Removes what the console keeps for a user. */
+    @FunctionalInterface
+    public interface Belongings {
+        void discard(String user) throws IOException;
+    }
+
     /** Creates the guard and adds the routes for sessions and accounts. */
     public Guard(Router<Permission> router, Accounts accounts, SystemAccounts system, InstantSource clock,
-            LoginPolicy policy) {
+            LoginPolicy policy, Belongings belongings) {
         this.accounts = accounts;
         this.clock = clock;
         sessions = new Sessions(clock, policy);
         users = new Users(accounts, system, clock, policy);
         new SessionApi(router, this, accounts, sessions, new Authenticator(users, policy, new Throttle(clock)));
-        new AccountApi(router, this, accounts, sessions, clock);
+        new AccountApi(router, this, accounts, sessions, clock, belongings);
     }
 
     public void check(Exchange call, Router.Route<Permission> route) {
@@ -46,7 +52,7 @@ public final class Guard {
         }
         var account = account(call);
         findToken(call, account).ifPresent(token -> {
-            call.authenticatedAs(account.name(), "token " + token.id());
+            call.authenticatedAs(account.name(), "token " + token.id() + " (" + token.name() + ")");
             recordUse(call, token);
         });
         findLogin(call).ifPresent(login -> {
@@ -104,6 +110,11 @@ public final class Guard {
         if (findLogin(call).filter(sessions::fresh).isEmpty()) {
             throw new ApiException(403, "fresh-login", "enter your password again for this; a token is not enough");
         }
+    }
+
+    /** As {@link Users#requireUsable}. */
+    void requireUsable(Account account, Exchange call) throws IOException {
+        users.requireUsable(account, call.address());
     }
 
     Account account(Exchange call) {

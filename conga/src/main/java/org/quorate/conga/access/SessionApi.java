@@ -55,7 +55,8 @@ final class SessionApi {
     private void setUp(Exchange call) throws IOException, InterruptedException {
         var setup = call.body(Setup.class);
         if (!authenticator.throttle().attempt(List.of(call.address()),
-                () -> accounts.setUp(setup.token().strip(), setup.user(), setup.password()))) {
+                () -> accounts.setUp(setup.token().strip(), setup.user(), setup.password(),
+                        account -> authenticator.users().requireUsable(account, call.address())))) {
             throw new ApiException(401, "wrong-token", "wrong one-time password; 'luci_admin init' prints a new one");
         }
         sessions.end(setup.user(), _ -> true);

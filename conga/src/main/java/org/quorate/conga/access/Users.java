@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.quorate.conga.host.SystemAccounts;
+import org.quorate.conga.http.ApiException;
 import org.quorate.conga.security.Permission;
 
 /** Those who may log in: the stored accounts, and the members of system groups that have a role. */
@@ -74,6 +75,20 @@ final class Users {
         }
         return Account.matches(password, user.hash()) ? SystemAccounts.Verdict.ACCEPTED
                 : SystemAccounts.Verdict.REFUSED;
+    }
+
+    /** Refuses an account that nobody could use, such as one with a mistyped name and no password of its own. */
+    void requireUsable(Account account, String address) throws IOException {
+        if (account.hash().isEmpty() && !(account.isGroup() ? system.hasGroup(account.name().substring(1))
+                : checks.admits(account.name(), address) && !system.lacksPassword(account.name()))) {
+            throw ApiException.invalid(account.isGroup() ? "this machine has no such group; check the name"
+                    : "this machine has no such account that can log in; check the name, or give a password");
+        }
+        if (!policy.methods().contains(account.method())
+                && !policy.methods().contains(LoginPolicy.Method.CERTIFICATE)) {
+            throw ApiException.invalid(account.hash().isEmpty() ? "system accounts may not log in here; give a password"
+                    : "only system accounts may log in here; name one, and leave the password empty");
+        }
     }
 
     /** Whether a session, token or certificate of this user counts now. The system decides that for its accounts. */

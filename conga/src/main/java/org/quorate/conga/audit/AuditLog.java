@@ -17,6 +17,7 @@ import org.quorate.conga.http.ApiException;
 import org.quorate.conga.http.Exchange;
 import org.quorate.conga.http.Json;
 import org.quorate.conga.http.Router;
+import org.quorate.conga.node.Task;
 import org.quorate.conga.security.FileTail;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Tokens;
@@ -42,7 +43,12 @@ public final class AuditLog {
     private int anonymous;
 
     /** A caller, how it was authenticated, and the id of its request. Unknown parts are empty. */
-    public record Origin(String user, String method, String address, String request) {}
+    public record Origin(String user, String method, String address, String request) {
+        /** The caller of a request. */
+        public static Origin of(Exchange call) {
+            return new Origin(call.user(), call.authentication(), call.address(), call.id());
+        }
+    }
 
     /** An attempt and its result. */
     public record Entry(String at, String user, String method, String address, String request, String action,
@@ -100,13 +106,14 @@ public final class AuditLog {
         }
     }
 
-    /** Runs an endpoint, and records the result if the request writes or is forbidden. */
+    /** Runs an endpoint, and records the result if the request writes or is forbidden. A task is only accepted. */
     public Object around(Exchange exchange, Router.Endpoint endpoint) throws IOException, InterruptedException {
         String result = "failed";
         boolean wanted = exchange.writes();
         try {
             var answer = endpoint.handle(exchange);
-            result = "allowed";
+            result = exchange.path().endsWith("/preview") ? "previewed" : answer instanceof Task ? "accepted"
+                    : "allowed";
             return answer;
         } catch (ApiException refused) {
             wanted |= refused.status() == 403;
@@ -114,8 +121,7 @@ public final class AuditLog {
             throw refused;
         } finally {
             if (wanted) {
-                add(new Origin(exchange.user(), exchange.authentication(), exchange.address(), exchange.id()),
-                        exchange.method() + " " + exchange.path(), exchange.detail(), result);
+                add(Origin.of(exchange), exchange.method() + " " + exchange.path(), exchange.detail(), result);
             }
         }
     }

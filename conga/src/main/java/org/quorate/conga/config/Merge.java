@@ -13,6 +13,7 @@ import org.quorate.conga.http.ApiException;
 
 /** A three-way merge of a draft with a newer configuration: first by attribute, then by line. */
 public record Merge(ConfigText base, ConfigText mine, ConfigText theirs) {
+    private static final int MOST_NAMED = 3;
 
     /** An attribute to which both sides gave different values. A missing one is empty. */
     public record Conflict(String path, String base, String mine, String theirs) {}
@@ -99,7 +100,7 @@ public record Merge(ConfigText base, ConfigText mine, ConfigText theirs) {
         for (var delta : deltas) {
             int start = delta.getSource().getPosition();
             if (start < done) {
-                throw ApiException.conflict("line " + (start + 1) + " was changed by both; revert your change");
+                throw ApiException.conflict(clash(start + 1));
             }
             merged.addAll(original.subList(done, start));
             merged.addAll(delta.getTarget().getLines());
@@ -107,6 +108,17 @@ public record Merge(ConfigText base, ConfigText mine, ConfigText theirs) {
         }
         merged.addAll(original.subList(done, original.size()));
         return new ConfigText(String.join("\n", merged)).wellFormed();
+    }
+
+    /** Names the objects that both have changed, or else all that the other change has touched. */
+    private String clash(int line) {
+        var own = ObjectChange.between(base, mine).stream().map(ObjectChange::path).toList();
+        var other = ObjectChange.between(base, theirs);
+        var shared = other.stream().filter(one -> own.contains(one.path())).toList();
+        String changes = (shared.isEmpty() ? other : shared).stream().limit(MOST_NAMED)
+                .map(one -> one.kind() + " " + one.object()).collect(Collectors.joining(", "));
+        return "line " + line + " was changed by both" + (changes.isEmpty() ? ""
+                : ": the update to version " + theirs.version() + " has " + changes) + "; revert your change there";
     }
 
     private static List<String> lines(ConfigText config) {

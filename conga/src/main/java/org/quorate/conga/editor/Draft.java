@@ -30,6 +30,8 @@ public final class Draft {
     private final SecretMask mask;
     private final Deque<Content> undo = new ArrayDeque<>();
     private Content content = new Content(new ConfigText(""), new ConfigText(""), "", Map.of(), List.of(), false);
+    /** What a task was last asked to apply, until it is known to have lasted. */
+    private volatile Optional<Content> onTrial = Optional.empty();
 
     /**
      * One state of the draft.
@@ -101,8 +103,21 @@ public final class Draft {
         }
     }
 
-    /** Lets a draft follow the active configuration if it has no changes, or if a task has applied them. */
+    /**
+     * Lets a draft follow the active configuration if it has no changes, or if a task has applied them. If the task
+     * has undone its update, the changes come back.
+     */
     void follow(ConfigText current, List<String> described) throws IOException {
+        var undone = onTrial.filter(tried -> (content.submitted() || !changed())
+                && current.version() == tried.base().version() + 2
+                && tried.base().withVersion(current.version()).equals(current));
+        if (undone.isPresent()) {
+            onTrial = Optional.empty();
+            store(current, undone.get().text().withVersion(current.version()), undone.get().typed(),
+                    undone.get().described());
+            undo.clear();
+            return;
+        }
         boolean applied = content.submitted() && completeText().withVersion(current.version()).equals(current);
         if (applied || (!changed() && !(base().equals(current) && content.described().containsAll(described)))) {
             reset(current, described);
@@ -112,6 +127,12 @@ public final class Draft {
     /** Notes that a task is to apply the text. The draft stays until that has happened. */
     void submit() throws IOException {
         keep(new Content(base(), content.text(), revision(), content.typed(), content.described(), true));
+        onTrial = Optional.of(content);
+    }
+
+    /** The task has succeeded, so a later rollback is somebody's own decision. Any thread may tell. */
+    public void hasLasted() {
+        onTrial = Optional.empty();
     }
 
     void reset(ConfigText current, List<String> described) throws IOException {

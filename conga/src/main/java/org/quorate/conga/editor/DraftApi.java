@@ -99,7 +99,8 @@ public final class DraftApi {
                 .summary("Replace the draft's text").takes(Text.class).returns(View.class);
         router.add("PATCH", path, Permission.EDIT, this::edit)
                 .summary("Change elements of the draft").takes(Edits.class).returns(View.class);
-        router.add("DELETE", path, Permission.EDIT,
+        // A user who has lost the right to edit must still get rid of a draft.
+        router.add("DELETE", path, Permission.VIEW,
                 call -> view(call, (draft, active) -> draft.reset(active.config(), active.described())))
                 .summary("Discard the draft").returns(View.class);
         router.add("POST", path + "/undo", Permission.EDIT, call -> view(call, (draft, _) -> draft.undo()))

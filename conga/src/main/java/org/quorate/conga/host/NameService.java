@@ -23,6 +23,10 @@ final class NameService {
         return Stream.of(run("id", "-Gnz", "--", user).split("\0")).filter(name -> !name.isEmpty()).toList();
     }
 
+    static boolean hasGroup(String name) throws IOException {
+        return !run("getent", "--", "group", name).isBlank();
+    }
+
     /** The fields of passwd(5). */
     static Optional<List<String>> entryOf(String user) throws IOException {
         return run("getent", "--", "passwd", user).lines().findFirst().map(line -> List.of(line.split(":")));
@@ -34,6 +38,11 @@ final class NameService {
      */
     static boolean isLocked(String user) throws IOException {
         return run("getent", "--", "shadow", user).matches("(?s)[^:]*:!+[$\\w./].*");
+    }
+
+    /** Whether /etc/shadow has the user without a hash. A directory may show none for any user. Needs root. */
+    static boolean lacksPassword(String user) throws IOException {
+        return run("getent", "-s", "files", "--", "shadow", user).matches("(?s)[^:]*:[!*]*:.*");
     }
 
     private static String run(String... command) throws IOException {

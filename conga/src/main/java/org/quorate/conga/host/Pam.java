@@ -50,6 +50,11 @@ public final class Pam implements SystemAccounts {
                 && ask(user, address, "") != Verdict.REFUSED;
     }
 
+    @Override
+    public boolean lacksPassword(String user) throws IOException {
+        return NameService.lacksPassword(user);
+    }
+
     /** Blocks, but not a carrier thread: PAM sleeps in native code after a wrong password. */
     private Verdict ask(String user, String address, String password) {
         if ((user + address + password).indexOf(0) >= 0) {

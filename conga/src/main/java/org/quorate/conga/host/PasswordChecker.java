@@ -59,6 +59,9 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
         if (words.size() == 3 && words.getFirst().equals("account")) {
             return system.admits(words.get(1), words.get(2)) ? ACCEPTED : REFUSED;
         }
+        if (words.size() == 2 && words.getFirst().equals("password")) {
+            return system.lacksPassword(words.get(1)) ? REFUSED : ACCEPTED;
+        }
         if (words.size() == 4 && words.getFirst().equals("login")) {
             return status(system.logIn(words.get(1), words.get(2), words.get(3)));
         }
@@ -90,6 +93,11 @@ public final class PasswordChecker implements SystemAccounts, Closeable {
                     + "; check PAM and the name service");
         }
         return status == ACCEPTED;
+    }
+
+    @Override
+    public boolean lacksPassword(String user) throws IOException {
+        return ask("password", user) == REFUSED;
     }
 
     private int ask(String... words) throws IOException {

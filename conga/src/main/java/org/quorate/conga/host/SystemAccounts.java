@@ -15,6 +15,16 @@ public interface SystemAccounts {
     /** Whether the account exists, is neither locked nor expired, and may be used from this address. */
     boolean admits(String user, String address) throws IOException;
 
+    /** Whether a local account has no password to log in with, as root has none on many machines. */
+    default boolean lacksPassword(String user) throws IOException {
+        return false;
+    }
+
+    /** Whether there is a group of this name. */
+    default boolean hasGroup(String name) throws IOException {
+        return NameService.hasGroup(name);
+    }
+
     /** Empty for an unknown user, and when the look-up fails. */
     default List<String> groupsOf(String user) {
         try {

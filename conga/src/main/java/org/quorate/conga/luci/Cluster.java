@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.conga.activity.Timeline;
@@ -49,7 +50,9 @@ final class Cluster implements Closeable {
     private final ClusterTarget target;
     private final Changes changes = new Changes();
     private final SortedMap<String, AgentLink> links = new ConcurrentSkipListMap<>();
+    private final SyncPause sync = new SyncPause(this::merge);
     private volatile Publication latest;
+    private volatile boolean closed;
     /** The part of the last state whose changes leave events in the cluster's record. */
     private List<Object> eventful = List.of();
 
@@ -94,6 +97,9 @@ final class Cluster implements Closeable {
         tasks.sort(Comparator.comparingLong(one -> -one.task().atMs()));
         var status = reports.values().stream().max(USEFUL).map(AgentLink.Report::status)
                 .orElse(NodeStatus.stopped(List.of()));
+        if (sync.holdsBack(latest.state().status(), status)) {
+            return;
+        }
         long now = System.currentTimeMillis();
         var before = eventful;
         eventful = List.of(agents, status.quorum(), status.nodes(), status.services(), status.configVersion(),
@@ -210,6 +216,24 @@ final class Cluster implements Closeable {
         throw ApiException.notFound("task " + id);
     }
 
+    /** Gives a task to {@code then} once it has ended, or nothing if its end cannot be learned. It does not wait. */
+    void afterEnd(Task started, Consumer<Optional<Task>> then) {
+        Thread.ofVirtual().name("task-" + started.id()).start(() -> {
+            try {
+                var end = new TaskEnd(this, started).await();
+                if (!closed) {
+                    then.accept(end);
+                }
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    boolean isClosed() {
+        return closed;
+    }
+
     /** The nodes whose ricci answers. */
     List<String> reachable() {
         return reports().entrySet().stream().filter(one -> one.getValue().trouble().isEmpty())
@@ -247,6 +271,7 @@ final class Cluster implements Closeable {
 
     @Override
     public void close() {
+        closed = true;
         feed.close();
         links.values().forEach(AgentLink::close);
     }

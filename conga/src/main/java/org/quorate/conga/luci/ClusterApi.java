@@ -31,22 +31,22 @@ final class ClusterApi {
         new HistoryApi(router, clusters, drafts);
         new ActivityApi(clusters, guard).addTo(router);
         new WalkApi(clusters, guard).addTo(router);
+        var output = new AgentOutput(guard);
         var streams = new StateStreams(clusters, guard);
         router.action("GET", "/api/v1/stream", Permission.SELF, streams::all)
                 .summary("All clusters as events: snapshot, patch, gone and alive").returnsText("text/event-stream");
         router.add("GET", "/api/v1/clusters", Permission.SELF,
-                call -> streams.visible(call).stream().map(Cluster::state).toList())
+                call -> streams.visible(call).stream().map(one -> output.stateOf(call, one)).toList())
                 .summary("The clusters that you may view").returns(ClusterState[].class);
-        router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> clusters.of(call).state())
+        router.add("GET", CLUSTER + "/state", Permission.VIEW, call -> output.stateOf(call, clusters.of(call)))
                 .summary("The verdict, problems, nodes, services and recent tasks").returns(ClusterState.class);
         router.action("GET", CLUSTER + "/stream", Permission.VIEW, streams::one)
                 .summary("The state as events: snapshot, patch and alive").returnsText("text/event-stream");
         router.add("GET", CLUSTER + "/tasks/{id}", Permission.VIEW,
-                call -> clusters.of(call).task(Task.requireId(call.parameter("id"))))
+                call -> output.taskOf(call, clusters.of(call), Task.requireId(call.parameter("id"))))
                 .summary("One task; if it runs, the answer waits up to a second for its end").returns(Task.class);
-        router.add("GET", CLUSTER + "/explain", Permission.VIEW, call -> clusters.of(call)
-                .ownerOf(call.parameter("service"))
-                .get("explain?service=" + RicciClient.encode(call.parameter("service")), JsonNode.class))
+        router.add("GET", CLUSTER + "/explain", Permission.VIEW,
+                call -> output.explanationOf(call, clusters.of(call), call.parameter("service")))
                 .summary("Why a service is where it is").query("service").returns(Explanation.class);
         router.add("GET", CLUSTER + "/nodes/{node}/log", Permission.LOGS,
                 call -> clusters.of(call).on(clusters.nodeOf(call)).get("log", String[].class))

@@ -35,6 +35,12 @@ record ClusterState(String name, NodeStatus status, Map<String, String> agents, 
         return new ClusterState(name, other, agents, tasks, events, verdict, problems, atMs);
     }
 
+    ClusterState withoutOutput() {
+        return new ClusterState(name, status.withoutOutput(), agents,
+                tasks.stream().map(one -> new NodeTask(one.node(), one.task().withoutOutput())).toList(), events,
+                verdict, problems.stream().map(HealthProblem::withoutOutput).toList(), atMs);
+    }
+
     ClusterState at(long ms) {
         return new ClusterState(name, status, agents, tasks, events, verdict, problems, ms);
     }

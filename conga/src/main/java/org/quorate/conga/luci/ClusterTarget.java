@@ -1,6 +1,7 @@
 package org.quorate.conga.luci;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -59,9 +60,18 @@ final class ClusterTarget implements ConfigTarget {
     @Override
     public synchronized Draft draft(String user) throws IOException {
         if (!drafts.containsKey(user)) {
-            drafts.put(user, new Draft(Optional.of(folder.resolve("draft-" + user + ".json")), mask));
+            drafts.put(user, new Draft(Optional.of(draftFile(user)), mask));
         }
         return drafts.get(user);
+    }
+
+    synchronized void discardDraft(String user) throws IOException {
+        drafts.remove(user);
+        Files.deleteIfExists(draftFile(user));
+    }
+
+    private Path draftFile(String user) {
+        return folder.resolve("draft-" + user + ".json");
     }
 
     @Override
@@ -124,13 +134,12 @@ final class ClusterTarget implements ConfigTarget {
         return List.of();
     }
 
-    /** Keeps the previous file as a backup if a task replaces it. It does not wait. */
-    void backUpAfter(Task update, ConfigText previous) {
-        Thread.startVirtualThread(() -> {
+    /** When a user's update has ended, keeps the previous file as a backup if it was replaced. It does not wait. */
+    void follow(Task update, String user, ConfigText previous) {
+        cluster.afterEnd(update, end -> {
             try {
-                var task = update;
-                while (task.running()) {
-                    task = cluster.task(task.id());
+                if (end.filter(task -> task.outcome().equals("succeeded")).isPresent()) {
+                    draft(user).hasLasted();
                 }
                 if (current().version() != previous.version()) {
                     cluster.reachable().forEach(node -> backUp(node, previous));

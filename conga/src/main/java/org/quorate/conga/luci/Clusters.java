@@ -72,6 +72,13 @@ final class Clusters implements Closeable {
         agent.ifPresentOrElse(address -> cluster.link(node, address), () -> cluster.unlink(node));
     }
 
+    /** Removes a user's drafts, with the passwords that were typed into them. */
+    void discardDrafts(String user) throws IOException {
+        for (var cluster : all()) {
+            cluster.target().discardDraft(user);
+        }
+    }
+
     /** Removes a cluster from the console, with its drafts and events. The cluster keeps running. */
     synchronized void forget(Cluster cluster) throws IOException {
         var stored = Registration.load(folder, cluster.name());

@@ -33,7 +33,7 @@ final class CommandApi {
             String group = DraftApi.CLUSTER + "/" + permission.name().toLowerCase(Locale.ROOT) + "-";
             router.add("POST", group + RUN, permission, call -> start(call, order(call, permission)))
                     .summary("Run quorate: " + Verb.usages(permission)).takes(QuorateCall.class).returns(Task.class);
-            router.add("POST", group + PREVIEW, permission, call -> preview(call, order(call, permission)))
+            router.add("POST", group + PREVIEW, permission, call -> dryRun(call, order(call, permission)))
                     .summary("Run such a command with --dry-run").takes(QuorateCall.class)
                     .returns(CommandReport.class);
         }
@@ -69,14 +69,14 @@ final class CommandApi {
         var update = call.body(Update.class);
         var draft = drafts.reviewed(call, update.revision(), true);
         var task = start(call, order(call, update, draft));
-        clusters.of(call).target().backUpAfter(task, draft.base());
+        clusters.of(call).target().follow(task, call.user(), draft.base());
         return task;
     }
 
     private CommandReport previewDraft(Exchange call) throws IOException {
         var update = call.body(Update.class);
         var draft = drafts.reviewed(call, update.revision(), false);
-        return preview(call, order(call, update, draft)).filtered(draft.filter());
+        return dryRun(call, order(call, update, draft)).filtered(draft.filter());
     }
 
     private Task start(Exchange call, CommandOrder order) throws IOException {
@@ -92,6 +92,11 @@ final class CommandApi {
             preview(call, order).requirePassed();
         }
         return command.run();
+    }
+
+    private CommandReport dryRun(Exchange call, CommandOrder order) throws IOException {
+        call.describe(order.call().line() + " --dry-run");
+        return preview(call, order);
     }
 
     private CommandReport preview(Exchange call, CommandOrder order) throws IOException {

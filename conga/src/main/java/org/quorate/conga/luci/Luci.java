@@ -27,6 +27,7 @@ import org.quorate.conga.http.OpenApi;
 import org.quorate.conga.http.Router;
 import org.quorate.conga.http.TrustedProxies;
 import org.quorate.conga.http.WebServer;
+import org.quorate.conga.node.Task;
 import org.quorate.conga.security.HostCertificate;
 import org.quorate.conga.security.Identity;
 import org.quorate.conga.security.Permission;
@@ -74,8 +75,8 @@ public final class Luci implements Closeable {
         certificate = new ServerCertificate(router, folder, names, server, clock);
         var accounts = new Accounts(folder);
         audit = new AuditLog(folder.resolve("audit"), identity, clock);
-        guard = new Guard(router, accounts, system, clock, policy);
         clusters = new Clusters(folder, identity);
+        guard = new Guard(router, accounts, system, clock, policy, clusters::discardDrafts);
         new ClusterApi(router, clusters, guard);
         new MembershipApi(router, clusters, identity);
         new MachineApi(router, clusters);
@@ -132,10 +133,17 @@ public final class Luci implements Closeable {
             return Map.of();
         }
         var route = router.match(exchange);
-        return audit.around(exchange, call -> {
+        var answer = audit.around(exchange, call -> {
             guard.check(call, route);
             return route.endpoint().handle(call);
         });
+        if (exchange.writes() && answer instanceof Task task) {
+            var origin = AuditLog.Origin.of(exchange);
+            String detail = exchange.detail();
+            clusters.of(exchange).afterEnd(task, end -> audit.add(origin, "task " + task.id(), detail,
+                    end.map(Task::outcome).orElse("unknown")));
+        }
+        return answer;
     }
 
     void reloadCertificate() {

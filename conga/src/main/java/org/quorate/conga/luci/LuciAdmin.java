@@ -32,6 +32,7 @@ public final class LuciAdmin {
         if (Files.exists(folder.resolve("server.pem"))) {
             System.out.println("Fingerprint: " + Identity.open(folder.resolve("server.pem"), List.of()).fingerprint());
         }
+        System.out.println("On the console's log-in page, follow \"Use a one-time password\", which leads to /setup.");
         System.out.println("One-time password: " + new Accounts(folder).newSetupToken());
     }
 

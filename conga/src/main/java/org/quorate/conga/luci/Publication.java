@@ -13,6 +13,7 @@ final class Publication {
     private final ClusterState state;
     private final Optional<ServerEvent> patch;
     private ServerEvent snapshot;
+    private ServerEvent snapshotWithoutOutput;
 
     Publication(ClusterState first) {
         this(1, first, Optional.empty());
@@ -40,6 +41,14 @@ final class Publication {
     /** The event for a reader whose last state had this number. */
     ServerEvent eventAfter(long seen) {
         return patch.filter(_ -> seen == number - 1).orElseGet(this::snapshot);
+    }
+
+    /** The event for a reader who may not see the output of agents. */
+    synchronized ServerEvent eventWithoutOutput() {
+        if (snapshotWithoutOutput == null) {
+            snapshotWithoutOutput = new ServerEvent("snapshot", state.withoutOutput());
+        }
+        return snapshotWithoutOutput;
     }
 
     private synchronized ServerEvent snapshot() {

@@ -58,7 +58,7 @@ final class StateStreams {
             var sent = new HashMap<Cluster, Long>();
             long seen = changes.count();
             for (var shown = allowed.get(); shown.isPresent(); shown = allowed.get()) {
-                for (var event : news(shown.get(), sent)) {
+                for (var event : news(call, shown.get(), sent)) {
                     out.send(event);
                 }
                 changes.await(seen, HEARTBEAT);
@@ -71,7 +71,7 @@ final class StateStreams {
     }
 
     /** The events that bring a reader up to date. Updates {@code sent}, the number of each state that it has. */
-    private static List<ServerEvent> news(List<Cluster> shown, Map<Cluster, Long> sent) {
+    private List<ServerEvent> news(Exchange call, List<Cluster> shown, Map<Cluster, Long> sent) {
         var events = new ArrayList<ServerEvent>();
         sent.keySet().stream().filter(old -> !shown.contains(old))
                 .forEach(old -> events.add(new ServerEvent("gone", Map.of("name", old.name()))));
@@ -80,7 +80,8 @@ final class StateStreams {
             var latest = cluster.latest();
             long known = sent.getOrDefault(cluster, -1L);
             if (known != latest.number()) {
-                events.add(latest.eventAfter(known));
+                events.add(new AgentOutput(guard).isShown(call, cluster) ? latest.eventAfter(known)
+                        : latest.eventWithoutOutput());
                 sent.put(cluster, latest.number());
             }
         }

@@ -43,6 +43,11 @@ public record NodeStatus(String cluster, String node, int configVersion, Quorum 
         return view().stateOf(service);
     }
 
+    /** This status without the texts that may quote an agent. */
+    public NodeStatus withoutOutput() {
+        return of(view().withoutOutput(), tasks.stream().map(Task::withoutOutput).toList());
+    }
+
     public NodeStatus withServices(List<Service> some) {
         return new NodeStatus(cluster, node, configVersion, quorum, nodes, servicesKnown, locked, some, tasks,
                 instances, evidence);

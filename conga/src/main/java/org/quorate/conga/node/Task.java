@@ -28,8 +28,18 @@ public record Task(String id, Operation operation, String by, long atMs, String 
         return new Task(id, operation, by, atMs, success ? "succeeded" : "failed", text, command, reported, wayBack);
     }
 
+    /** This task without its output, which may quote an agent. */
+    public Task withoutOutput() {
+        return new Task(id, operation, by, atMs, state, "", command, result, undo);
+    }
+
     public boolean running() {
         return state.equals("running");
+    }
+
+    /** Its state, and the result that {@code quorate} has given for a failure, such as {@code failed: refused}. */
+    public String outcome() {
+        return state + (state.equals("failed") && !List.of("", state).contains(result) ? ": " + result : "");
     }
 
     /** Refuses with the task's output unless it succeeded. */

@@ -25,7 +25,7 @@ class MergeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         <e a="2" b="1"/> | <e a="3" b="1"/> | choose a value
-        <e a="2" b="1"/> | ''               | line 2
+        <e a="2" b="1"/> | ''               | line 2 was changed by both: the update to version 2 has removed e
         ''               | <e a="3" b="1"/> | line 2
         """)
     void neverDropsAChangeUnasked(String mine, String theirs, String why) {

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.conga.config.ConfigText;
 import org.quorate.conga.config.SecretMask;
 import org.quorate.conga.http.Json;
@@ -49,5 +51,27 @@ class DraftTest {
         Json.store(folder.resolve("draft.json"), Map.of("base", BASE, "text", text, "revision", "r"));
         assertThat(open().maskedText().text()).doesNotContain("typed");
         assertThat(open().completeText()).isEqualTo(text);
+    }
+
+    private static ConfigText version(int number, String content) {
+        return new ConfigText("<cluster config_version=\"" + number + "\">" + content + "</cluster>");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void changesComeBackOnlyIfTheirOwnTaskHasUndoneThem(boolean lasted) throws IOException {
+        var draft = open();
+        draft.follow(version(1, ""), List.of());
+        draft.change(version(1, "<a/>"), List.of());
+        draft.submit();
+        draft.follow(version(2, "<a/>"), List.of());
+        if (lasted) {
+            draft.hasLasted();
+        }
+
+        draft.follow(version(3, ""), List.of());
+
+        assertThat(draft.base()).isEqualTo(version(3, ""));
+        assertThat(draft.completeText()).isEqualTo(version(3, lasted ? "" : "<a/>"));
     }
 }

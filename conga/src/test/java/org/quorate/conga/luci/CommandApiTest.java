@@ -2,6 +2,7 @@ package org.quorate.conga.luci;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -70,8 +71,12 @@ class CommandApiTest {
         var task = finished("service-commands", call);
         assertThat(Stream.of("/state", "/result", "/undo/0", "/output").map(field -> task.at(field).asString()))
                 .containsExactly("failed", "undone", "a", called + " (hidden)");
-        assertThat(console.admin.get("/audit").ok().at("/entries/0").toString())
-                .contains("quorate service restart web script:my $job --force, task");
+        String line = "quorate service restart web script:my $job --force";
+        String id = ", task " + task.get("id").asString();
+        await().untilAsserted(() -> assertThat(console.admin.get("/audit").ok().get("entries"))
+                .map(entry -> entry.get("detail").asString() + ": " + entry.get("result").asString())
+                .containsSubsequence(line + id + ": failed: undone", line + id + ": accepted",
+                        line + " --dry-run: previewed"));
         assertThat(console.node.at("var/lib/ricci/tasks")).isDirectoryNotContaining("glob:**.{in,report,out}");
     }
 

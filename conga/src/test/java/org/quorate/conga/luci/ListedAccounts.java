@@ -33,4 +33,9 @@ record ListedAccounts(Map<String, List<String>> groups, Set<String> locked, Set<
     public List<String> groupsOf(String user) {
         return groups.getOrDefault(user, List.of());
     }
+
+    @Override
+    public boolean hasGroup(String name) {
+        return groups.values().stream().anyMatch(own -> own.contains(name));
+    }
 }

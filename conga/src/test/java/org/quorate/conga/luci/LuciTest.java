@@ -64,9 +64,9 @@ class LuciTest {
             all: GET /session, DELETE /session, POST /session/fresh, GET /session/list, DELETE /session/list/{id}
             all: PUT /password, GET /tokens, POST /tokens, DELETE /tokens/{id}, GET /clusters
             all: GET ~/state, GET ~/stream, GET ~/events, GET ~/explain, GET ~/versions, GET ~/versions/{version}
-            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft, GET /openapi.json, GET /stream
+            all: GET ~/forms, GET ~/forms/{agent}, GET ~/draft, DELETE ~/draft, GET /openapi.json, GET /stream
             all: GET ~/what-if, GET ~/places, GET ~/effect, GET ~/incidents, GET ~/margins
-            PLANNER CONFIGURATOR CLUSTER_ADMIN: PUT ~/draft, PATCH ~/draft, DELETE ~/draft, POST ~/draft/undo
+            PLANNER CONFIGURATOR CLUSTER_ADMIN: PUT ~/draft, PATCH ~/draft, POST ~/draft/undo
             PLANNER CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/rebase, POST ~/draft/preview
             CONFIGURATOR CLUSTER_ADMIN: POST ~/draft/apply, POST ~/draft/fence-test, POST ~/versions/{version}/rollback
             SERVICE_OPERATOR OPERATOR FENCE_OPERATOR CLUSTER_ADMIN: POST ~/service-actions

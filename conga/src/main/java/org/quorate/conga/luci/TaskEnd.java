@@ -1,0 +1,30 @@
+package org.quorate.conga.luci;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.quorate.conga.http.ApiException;
+import org.quorate.conga.node.Task;
+import org.quorate.time.Clock;
+
+/** The wait for the end of a task. Its node may be away for a while, as in a reboot. */
+record TaskEnd(Cluster cluster, Task started) {
+    /** ricci ends a task after 15 minutes. */
+    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /** The task as it has ended; empty if no node has told that in time. */
+    Optional<Task> await() throws InterruptedException {
+        var deadline = Clock.MONOTONIC.now().plus(LIMIT);
+        var task = started;
+        while (task.running() && !cluster.isClosed() && Clock.MONOTONIC.now().isBefore(deadline)) {
+            long seen = cluster.changes().count();
+            try {
+                task = cluster.task(task.id());
+            } catch (IOException | ApiException away) {
+                cluster.changes().await(seen, PAUSE);
+            }
+        }
+        return Optional.of(task).filter(one -> !one.running());
+    }
+}
