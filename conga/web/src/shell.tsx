@@ -8,10 +8,8 @@ import { Clusters, ClusterWizard } from './pages/clusters';
 import { Domains } from './pages/domains';
 import { describeTask } from './pages/events';
 import { Fencing } from './pages/fencing';
-import { Versions } from './pages/history';
 import { onDemand } from './pages/later';
 import { Login, PasswordAgain } from './pages/login';
-import { Management } from './pages/management';
 import { Nodes } from './pages/nodes';
 import { Overview } from './pages/overview';
 import { problems } from './pages/problems';
@@ -21,7 +19,7 @@ import { Services } from './pages/services';
 import { LogInAgain, SessionWarning } from './pages/session-end';
 import { offersStart } from './pages/start-offer';
 import { about, api, banner, interruption, isFile, may, session } from './state/api';
-import { draft, pendingEdits } from './state/draft';
+import { draft, ownRefusedText, pendingEdits } from './state/draft';
 import { heardAt, isStale, live } from './state/live';
 import { clusterName, link, pageName } from './state/router';
 import { ask, Dialog, openDialog } from './ui/dialog';
@@ -43,6 +41,7 @@ const ON_DEMAND = {
   Certificate: onDemand('Certificate'),
   Drills: onDemand('Drills'),
   Logs: onDemand('Logs'),
+  Management: onDemand('Management'),
   Margins: onDemand('Margins'),
   Quorum: onDemand('Quorum'),
   Resources: onDemand('Resources'),
@@ -52,6 +51,7 @@ const ON_DEMAND = {
   Start: onDemand('Start'),
   Topology: onDemand('Topology'),
   Users: onDemand('Users'),
+  Versions: onDemand('Versions'),
 };
 
 function navigation(): Page[][] {
@@ -89,10 +89,12 @@ function navigation(): Page[][] {
     [
       page('source', 'XML', 'file', ON_DEMAND.Source, 'text'),
       page('review', t('Review'), 'whatif', ON_DEMAND.Review, 'text'),
-      page('history', t('History'), 'history', Versions),
+      page('history', t('History'), 'history', ON_DEMAND.Versions),
     ],
   ].map((group) => group.filter((one) => one.needs || !isFile()));
-  return session.value?.member ? [[page('', t('Management'), 'overview', Management, 'text')], ...groups] : groups;
+  return session.value?.member
+    ? [[page('', t('Management'), 'overview', ON_DEMAND.Management, 'text')], ...groups]
+    : groups;
 }
 
 export function App() {
@@ -249,6 +251,15 @@ function Messages() {
   const [dismissedMs, setDismissedMs] = useState(Date.now());
   const tasks = live.value?.tasks.map(({ task }) => task) ?? [];
   const running = tasks.filter((task) => task.state === 'running').map((task) => `${describeTask(task)} (${task.by})`);
+  // The tasks of others are under Activity. A later task of this user has taken the place of a failed one.
+  const failed = tasks
+    .filter((task) => task.by === session.value!.user)
+    .filter(
+      (task, at, own) =>
+        task.state === 'failed' &&
+        task.atMs > dismissedMs &&
+        !own.slice(0, at).some((later) => later.state === 'succeeded' && describeTask(later) === describeTask(task)),
+    );
   const dismiss = (action: () => unknown) => <Button onClick={action}>{t('Dismiss')}</Button>;
   return (
     <div class="messages" aria-live="polite">
@@ -259,14 +270,17 @@ function Messages() {
       )}
       <SessionWarning />
       {running.length > 0 && <Note tone="busy">{running.join(' · ')}</Note>}
-      {tasks
-        .filter((task) => task.state === 'failed' && task.atMs > dismissedMs)
-        .map((task) => (
-          <Note tone="error" action={dismiss(() => setDismissedMs(task.atMs))}>
-            <b>{describeTask(task)}</b>
-            <pre>{task.output}</pre>
-          </Note>
-        ))}
+      {ownRefusedText() !== undefined && pageName.value !== 'source' && (
+        <Note tone="warn">
+          {t('Text that you typed is not in the draft.')} <a href={link('source')}>{t('Edit the text')}</a>
+        </Note>
+      )}
+      {failed.map((task) => (
+        <Note tone="error" action={dismiss(() => setDismissedMs(task.atMs))}>
+          <b>{describeTask(task)}</b>
+          <pre>{task.output}</pre>
+        </Note>
+      ))}
       {banner.value && (
         <Note tone={banner.value.tone} action={dismiss(() => (banner.value = undefined))}>
           {banner.value.text}

@@ -18,15 +18,24 @@ const browser = await chromium.launch({
   executablePath,
   args: ['--disable-gpu', '--disable-quic', '--no-proxy-server'],
 });
-export const page = await browser.newPage({
-  ignoreHTTPSErrors: true,
-  locale: 'en',
-  reducedMotion: 'reduce',
-  viewport: { width: 1360, height: 800 },
-});
-page.setDefaultTimeout(120_000);
-page.on('pageerror', (error) => faults.push(error.stack));
-page.on('console', (message) => /Content Security Policy/.test(message.text()) && faults.push(message.text()));
+
+/** A window with its own cookies. */
+export async function anotherUser(options = {}) {
+  const context = await browser.newContext({
+    ignoreHTTPSErrors: true,
+    locale: 'en',
+    reducedMotion: 'reduce',
+    viewport: { width: 1360, height: 800 },
+    ...options,
+  });
+  context.setDefaultTimeout(120_000);
+  const window = await context.newPage();
+  window.on('pageerror', (error) => faults.push(error.stack));
+  window.on('console', (message) => /Content Security Policy/.test(message.text()) && faults.push(message.text()));
+  return window;
+}
+
+export const page = await anotherUser();
 
 /** Clicks a link or button, and returns the file that it saves. */
 export async function downloaded(text) {

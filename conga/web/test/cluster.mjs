@@ -29,7 +29,7 @@ async function createsTheUsers() {
   const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
   assert.equal(await sh(1, `grep -rl ${token} /var/log/cluster /var/lib/luci | xargs stat -c '%U %a'`), 'root 600\n');
   await page.goto('https://192.168.100.21:8084/');
-  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD, repeated: PASSWORD });
   await inspect('setup');
   await press('Create and log in');
   await open('Users');

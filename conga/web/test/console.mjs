@@ -74,7 +74,7 @@ export async function addFencing(...numbers) {
 export async function importCluster() {
   await page.goto(ORIGIN);
   const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
-  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD, repeated: PASSWORD });
   await press('Create and log in');
   await press('Import a cluster');
   await enrolAll(1, 2, 3);
@@ -82,8 +82,8 @@ export async function importCluster() {
   await heading('All is well');
 }
 
-/** Creates a user with one role, and logs in as that user. */
-export async function becomeA(role, user) {
+/** Creates a user with one role. */
+export async function addUser(role, user) {
   await page.evaluate(
     async ([password, role, user]) => {
       const { csrf } = await (await fetch('/api/v1/session')).json();
@@ -98,6 +98,11 @@ export async function becomeA(role, user) {
     },
     [PASSWORD, role, user],
   );
+}
+
+/** Creates such a user, and logs in as that user. */
+export async function becomeA(role, user) {
+  await addUser(role, user);
   await press('Log out');
   await fill({ User: user, Password: PASSWORD });
   await press('Log in');

@@ -10,7 +10,7 @@ const english = await watchForEnglish();
 async function createsAPair() {
   await page.goto('https://192.168.100.21:8084/');
   const token = (await sh(1, 'cat /var/log/cluster/luci-setup.log')).trim().split(' ').at(-1);
-  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD });
+  await fill({ 'One-time password': token, User: 'ann', Password: PASSWORD, repeated: PASSWORD });
   await press('Create and log in');
   await press('Create a cluster');
   await enrolAll(1, 2);

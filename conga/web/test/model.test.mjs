@@ -206,3 +206,15 @@ test('draws a failover from the last heartbeat to the last start, without the wo
     ['b: 0 member, 1000 silent, 4100 lost, 6000 fenced, 900000 member', 'web: 0 b, 1000 down for 6 s, 7000 a'],
   );
 });
+
+for (const [key, before, name, after] of [
+  ['apart', 'db mail', 'sql', 'sql mail'],
+  ['with', 'service:db', 'sql', 'service:sql'],
+  ['apart', 'mail db', 'my db', 'service:mail service:my db'],
+  ['depend', 'service:db vm:guest', 'sql', 'service:sql vm:guest'],
+])
+  test(`${key}="${before}" follows the new name ${name}`, () => {
+    const services = element('rm', {}, element('service', { name: 'db' }), element('service', { [key]: before }));
+    const [rm] = edited([services], (root) => model.setAttribute(root.children[0].children[0], 'name', name));
+    assert.equal(rm.children[1].attributes[key], after);
+  });

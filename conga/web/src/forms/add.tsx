@@ -24,6 +24,7 @@ import { Button } from '../ui/parts';
 import { AgentPicker, DeviceFields } from './agents';
 import { Entry } from './control';
 import { helpOf, labelOf, titleOf, usualFirst } from './labels';
+import { Ranked } from './order';
 import { Picker } from './picker';
 import { fenceFields, isRequired, resourceForm, withChoices } from './schema';
 
@@ -203,7 +204,7 @@ export function AddMethod({ node }: { node: Tree }) {
 }
 
 export function AddDomain() {
-  const nodes = nodesOf(draftRoot()).map(nameOf);
+  const [nodes, setNodes] = useState(nodesOf(draftRoot()).map(nameOf));
   const add = ({ name, ordered = '0', restricted = '0', ...chosen }: Attributes) =>
     create('rm/failoverdomains/failoverdomain', { name, ordered, restricted }, (path) =>
       nodes
@@ -220,9 +221,7 @@ export function AddDomain() {
       <Input name="name" label={t('Name')} />
       <fieldset>
         <legend class="label">{t('Nodes')}</legend>
-        {nodes.map((node) => (
-          <Check name={'node ' + node} label={node} on />
-        ))}
+        <Ranked names={nodes} onChange={setNodes} item={(node) => <Check name={'node ' + node} label={node} on />} />
       </fieldset>
       <Check name="restricted" label={t('Services run only on these nodes')} />
       <Check name="ordered" label={t('Prefer the nodes in this order')} />

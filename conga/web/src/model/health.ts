@@ -33,6 +33,7 @@ const TONES: Attributes = {
   warning: 'warn',
   drained: 'warn',
   finished: 'off',
+  aborted: 'warn',
   offline: 'off',
   fenced: 'off',
   disabled: 'off',
@@ -59,6 +60,9 @@ export function serviceState(status: Status, service: Service) {
 export const nodeState = ({ problems, agents }: ClusterState, { name, state }: ClusterNode) =>
   state !== 'member' && agents[name] !== '' && problems.some((one) => one.kind === 'minority') ? 'unknown' : state;
 
+/** The connected nodes whose ricci does not answer. */
+export const silentNodes = ({ agents }: ClusterState) => Object.keys(agents).filter((name) => agents[name]);
+
 /** The problem that an unfinished drill or patch is. */
 export const openWalk = ({ problems }: ClusterState) => problems.find((one) => one.kind === 'walk-unfinished');
 
@@ -80,10 +84,15 @@ function pageOf({ kind, subject, advice }: HealthProblem, { services }: Status) 
   ];
 }
 
+/** The problem of a service that no node could start has the failures of all nodes. */
+const isToldElsewhere = ({ kind, subject }: HealthProblem, { problems }: ClusterState) =>
+  kind === 'start-failed' &&
+  problems.some((one) => one.subject === subject && one.advice === 'await-retry' && one.failures.length);
+
 /** The problems, worst first; or only the notices, which leave the verdict alone. */
 export const problemsOf = (state: ClusterState, notices = false): Problem[] =>
   state.problems
-    .filter((one) => (one.severity === 'notice') === notices)
+    .filter((one) => (one.severity === 'notice') === notices && !isToldElsewhere(one, state))
     .map((one) => {
       const names = one.kind === 'service-busy' ? [one.names[0], t(one.names[1])] : one.names;
       return {

@@ -2,6 +2,7 @@
 import { type IncidentsEntry as Incident, type RecordedEvent } from '../api-types';
 import { formatDuration, t } from '../i18n';
 import { lossesText, type Noticed, probeText, traceText } from './losses';
+import { personOf } from './persons';
 import { shortName } from './tree';
 
 /** The values of all kinds of events. Each kind has some of them. */
@@ -32,6 +33,7 @@ export interface Values extends Noticed {
   command: string;
   walk: string;
   stage: string;
+  aborted: boolean;
   daemon: string;
   release: string;
   ground: string;
@@ -119,7 +121,7 @@ const verbText = (): Record<string, string> => ({
 const powerText = (power: string) =>
   power === 'on' ? t('The node had power.') : power === 'off' ? t('The node was off.') : '';
 
-const withUser = (text: string, by: string) => (by ? t('{0}, by {1}', text, by) : text);
+const withUser = (text: string, by: string) => (by ? t('{0}, by {1}', text, personOf(by)) : text);
 
 const sentences = (first: string, second: string) => t('{0} {1}', first, second).trim();
 
@@ -134,13 +136,13 @@ function fenceText({ node, level, devices, success, tookMillis, before }: Values
   );
 }
 
-function walkText({ walk, stage, node, by }: Values) {
+function walkText({ walk, stage, node, by, aborted }: Values) {
   const name = walk === 'patch' ? t('Patch') : t('Drill');
   const texts: Record<string, string> = {
     began: withUser(t('{0} began', name), by),
     step: t('{0}: a step on {1}', name, node),
-    finished: t('{0} finished', name),
-    failed: t('{0} has not passed', name),
+    finished: withUser(aborted ? t('{0} was aborted', name) : t('{0} finished', name), by),
+    failed: withUser(t('{0} has not passed', name), by),
   };
   return texts[stage];
 }
@@ -167,7 +169,7 @@ function known(event: RecordedEvent): (string | undefined)[] {
     case 'host-probed':
       return [probeText(node, values.answer), 'warn'];
     case 'check-timed-out':
-      return [t('A check of {0} did not end in time', shortName(values.service)), 'warn'];
+      return [t('A check of {0} did not pass in time', shortName(values.service)), 'warn'];
     case 'noticed':
       return [traceText(event.seenBy[0], values), values.trace === 'booted' ? 'off' : 'warn'];
     case 'quorum-changed':
@@ -209,7 +211,10 @@ function known(event: RecordedEvent): (string | undefined)[] {
     case 'command-given':
       return [withUser(t('Command'), by), 'busy'];
     case 'walk-changed':
-      return [walkText(values), { failed: 'error', finished: 'off' }[values.stage] ?? 'busy'];
+      return [
+        walkText(values),
+        values.aborted ? 'warn' : ({ failed: 'error', finished: 'off' }[values.stage] ?? 'busy'),
+      ];
   }
   return [];
 }

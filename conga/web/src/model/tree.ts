@@ -10,6 +10,9 @@ const LIST_PAGES = new Map(
   }),
 );
 
+/** The attributes by which a service names others. */
+const RELATIONS = ['depend', 'with', 'apart'];
+
 export function connectTree(element: Tree, path: number[], parent?: Tree) {
   Object.assign(element, { path, parent });
   element.children.forEach((child, index) => connectTree(child, [...path, index], element));
@@ -80,11 +83,15 @@ export function referencesTo(element: Tree) {
     descendants(rootOf(element))
       .filter((one) => types.includes(one.name) && one.attributes[key] === nameOf(element))
       .map((from) => ({ from, key, renamed: (name: string) => name }));
-  const inList = (from: Tree) => (name: string) =>
-    dependenciesOf(from)
-      .map((one) => (one === fullName(element) ? name && `${element.name}:${name}` : one))
-      .filter(Boolean)
-      .join(' ');
+  const isMeant = (name: string) => shortName(name) === shortName(fullName(element));
+  // A name without a type ends at a blank, and belongs to the typed name before it.
+  const inList = (from: Tree, key: string) => (name: string) => {
+    const names = namedBy(from, key)
+      .map((one) => (isMeant(one) ? name && `${element.name}:${name}` : one))
+      .filter(Boolean);
+    const bare = !/(^|\s)(service|vm):/.test(from.attributes[key]) && !/\s/.test(name);
+    return names.map((one) => (bare ? shortName(one) : /^(service|vm):/.test(one) ? one : 'service:' + one)).join(' ');
+  };
   switch (element.parent?.name) {
     case 'clusternodes':
       return where(['failoverdomainnode', 'master'], 'name');
@@ -95,9 +102,13 @@ export function referencesTo(element: Tree) {
     case 'resources':
       return where([element.name], 'ref');
     case 'rm':
-      return servicesOf(rootOf(element))
-        .filter((one) => dependenciesOf(one).includes(fullName(element)))
-        .map((from) => ({ from, key: 'depend', renamed: inList(from) }));
+      return servicesOf(rootOf(element)).flatMap((from) =>
+        RELATIONS.filter((key) => namedBy(from, key).some(isMeant)).map((key) => ({
+          from,
+          key,
+          renamed: inList(from, key),
+        })),
+      );
     default:
       return [];
   }
@@ -128,7 +139,7 @@ export function addElement(from: Tree, names: string, attributes: Attributes) {
   return { edits, path };
 }
 
-const isOptional = ({ key }: { key: string }) => key === 'domain' || key === 'depend';
+const isOptional = ({ key }: { key: string }) => key === 'domain' || RELATIONS.includes(key);
 
 /** An element, and the references that mean nothing without it. */
 const removedWith = (element: Tree) =>

@@ -9,10 +9,10 @@ import {
   type SessionListed,
 } from '../api-types';
 import { language, t } from '../i18n';
-import { api, session } from '../state/api';
+import { api, banner, session } from '../state/api';
 import { type Attributes, type ClusterState } from '../types';
-import { ask, Check, Choice, Dialog, Input } from '../ui/dialog';
-import { Button, Facts, Filter, Head, Loaded, Note, Section, State, Table, Time } from '../ui/parts';
+import { ask, Check, Choice, Dialog, Input, NewPassword } from '../ui/dialog';
+import { Button, Facts, Filter, Head, Loaded, Note, Section, State, Table, Time, useOptional } from '../ui/parts';
 
 const roleNames = (): Attributes => ({
   VIEWER: t('Viewer'),
@@ -25,7 +25,7 @@ const roleNames = (): Attributes => ({
   CONSOLE_ADMIN: t('Console administrator'),
 });
 const roleRights = (): Attributes => ({
-  VIEWER: t('Sees everything but logs and passwords.'),
+  VIEWER: t('Sees everything but logs, the output of programs, and passwords.'),
   PLANNER: t('Edits a draft, but cannot apply it.'),
   SERVICE_OPERATOR: t('Starts, stops and moves services.'),
   OPERATOR: t('Operates services and nodes, and reads logs.'),
@@ -63,20 +63,14 @@ function UserDialog({ user, clusters, onSaved }: { user?: User; clusters: Cluste
       password,
       system: !!system || name.startsWith('@'),
       roles,
+      create: !user,
     }).then(onSaved);
   }
   return (
     <Dialog title={user?.name ?? t('Add user')} verb={t('Save')} onSubmit={save}>
       {!user && <Input name="name" label={t('Name')} help={t('Or @group, for all members of a system group.')} />}
       <Check name="system" label={t('System account of this machine')} on={user?.system} />
-      <Input
-        name="password"
-        label={t('New password')}
-        secret
-        optional
-        complete="new-password"
-        help={t('At least 10 characters. Leave it empty for a system account.')}
-      />
+      <NewPassword label={t('New password')} optional />
       {scopes.map((scope) => (
         <Choice
           name={'role ' + scope}
@@ -145,6 +139,8 @@ async function askForLogLevel() {
   );
 }
 
+const AUDIT_TONES: Attributes = { allowed: 'ok', succeeded: 'ok', accepted: 'off', previewed: 'off' };
+
 export function Audit() {
   const [filter, setFilter] = useState('');
   return (
@@ -178,7 +174,7 @@ export function Audit() {
               <>
                 <code title={one.request}>{one.action.replace('/api/v1', '')}</code> {one.detail}
               </>,
-              <State word={one.result} tone={one.result === 'allowed' ? 'ok' : 'warn'} />,
+              <State word={one.result} tone={AUDIT_TONES[one.result] ?? 'warn'} />,
             ]}
           />
         </>
@@ -188,12 +184,13 @@ export function Audit() {
 }
 
 function TokenDialog({ onCreated }: { onCreated: () => void }) {
+  const clusters = useOptional(() => api<ClusterState[]>('GET', '/clusters'), 0) ?? [];
   async function create({ name, days, role, cluster, sources }: Attributes) {
     const { token } = await api<AccountSecret>('POST', '/tokens', {
       name,
       days: Number(days),
       sources: sources.split(/[\s,]+/).filter(Boolean),
-      roles: { [cluster || '*']: role },
+      roles: { [cluster]: role },
     });
     onCreated();
     ask(
@@ -208,7 +205,11 @@ function TokenDialog({ onCreated }: { onCreated: () => void }) {
       <Input name="name" label={t('Name')} />
       <Input name="days" label={t('Valid for days')} initial="90" />
       <Choice name="role" label={t('Roles')} options={Object.entries(roleNames())} />
-      <Input name="cluster" label={t('Cluster')} optional help={t('Leave it empty for all clusters.')} />
+      <Choice
+        name="cluster"
+        label={t('Cluster')}
+        options={['*', ...clusters.map((one) => one.name)].map((name) => [name, scopeName(name)])}
+      />
       <Input
         name="sources"
         label={t('Addresses')}
@@ -219,10 +220,15 @@ function TokenDialog({ onCreated }: { onCreated: () => void }) {
   );
 }
 
+async function changePassword(values: Attributes) {
+  await api('PUT', '/password', values);
+  banner.value = { tone: 'ok', text: t('Your password is changed, and your other sessions have ended.') };
+}
+
 export function Account() {
   const password = (
-    <Dialog title={t('Change password')} verb={t('Save')} onSubmit={(values) => api('PUT', '/password', values)}>
-      <Input name="password" label={t('New password')} secret complete="new-password" />
+    <Dialog title={t('Change password')} verb={t('Save')} onSubmit={changePassword}>
+      <NewPassword label={t('New password')} />
     </Dialog>
   );
   const revoke = (path: string, reload: () => void) => (

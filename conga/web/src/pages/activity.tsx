@@ -3,7 +3,7 @@ import { type IncidentsEntry } from '../api-types';
 import { compareNames, t } from '../i18n';
 import { groupBy } from '../model/groups';
 import { availability, clipEvents, failuresAndMoves } from '../model/events';
-import { toneOf } from '../model/health';
+import { silentNodes, toneOf } from '../model/health';
 import { valuesOf } from '../model/recorded';
 import { shortName } from '../model/tree';
 import { api, inCluster } from '../state/api';
@@ -148,6 +148,11 @@ function AllActivity() {
                   <Table
                     heads={[t('Time'), t('Action'), t('User'), t('State')]}
                     items={live.value?.tasks ?? []}
+                    empty={
+                      Object.values(live.value!.agents).includes('')
+                        ? undefined
+                        : t('No node answers, so this list cannot be read.')
+                    }
                     row={({ task }) => [
                       <Time ms={task.atMs} />,
                       <details>
@@ -160,6 +165,7 @@ function AllActivity() {
                       <State word={task.state} />,
                     ]}
                   />
+                  <Unanswered nodes={silentNodes(live.value!)} />
                 </Section>
               </div>
             </div>

@@ -20,6 +20,7 @@ const texts = (): Record<string, string[]> => ({
   'service stop': [t('Stop'), t('It is down until you start it.')],
   'service move': [t('Move')],
   'service restart': [t('Restart')],
+  'service reload': [t('Reload'), t('It reads its files again, without an outage.')],
   'service ban': [t('Ban'), t('It is kept off that node.')],
   'service clear': [t('Clear'), t('Its failures are forgotten.')],
   'service pause': [t('Pause'), t('It is not checked or recovered until you resume it.')],
@@ -74,14 +75,18 @@ export function Report({ of: { result, message, notes, services, needsForce } }:
   const [lines, more] = usePaging([...notes, ...services.flatMap((one) => one.lines)], 12);
   const named = (some: typeof services) => few(some.map((one) => shortName(one.name)));
   const stranded = named(services.filter((one) => one.stranded));
-  const interrupted = named(services.filter((one) => one.interrupted && !one.stranded));
+  const interrupted = named(services.filter((one) => one.interrupted && !one.stranded && !one.stops));
+  const stopped = named(services.filter((one) => one.stops));
   const reasons = result === 'failed' ? [message] : needsForce;
   return (
     <>
       <div class="loss" aria-live="polite">
         {stranded && <State tone="error" word={t('Goes down: {0}.', stranded)} />}{' '}
-        {interrupted && <State tone="warn" word={t('Is interrupted: {0}.', interrupted)} />}
-        {!interrupted && !reasons.length && <State tone="ok" word={t('No running service is interrupted.')} />}
+        {interrupted && <State tone="warn" word={t('Is interrupted: {0}.', interrupted)} />}{' '}
+        {stopped && <State tone="off" word={t('Stops: {0}.', stopped)} />}
+        {!interrupted && !stopped && !reasons.length && (
+          <State tone="ok" word={t('No running service is interrupted.')} />
+        )}
       </div>
       {lines.length > 0 && (
         <pre>
@@ -165,6 +170,11 @@ function useChoices({ choices = [], placed }: Order) {
   return { fields, words: [...(node ? [node] : []), ...choices.flatMap((one, at) => one.options[picked[at]].words)] };
 }
 
+function wordsOf({ label, purpose }: Order, command: string[]) {
+  const usual = describe(command);
+  return { ...usual, label: label ?? usual.label, purpose: purpose ?? usual.purpose };
+}
+
 /** A later command can only be predicted in its turn. If it then needs force, the dialog stays open and asks. */
 function CommandDialog(order: Order) {
   const { fields, words } = useChoices(order);
@@ -196,7 +206,7 @@ function CommandDialog(order: Order) {
       }
     }
   }
-  const { label, purpose, group, subject, typed } = { typed: undefined, ...describe(commands.at(-1)!), ...order };
+  const { label, purpose, group, subject, typed } = { ...order, ...wordsOf(order, commands.at(-1)!) };
   const subjects = [...new Set(commands.map((one) => describe(one).subject))].join(', ').replace('--all', '');
   return (
     <Dialog

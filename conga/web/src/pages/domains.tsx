@@ -6,6 +6,7 @@ import { domainsOf, nameOf, rankIn, usersOf } from '../model/tree';
 import { draftRoot } from '../state/draft';
 import { type Tree } from '../types';
 import { Collection, Detail } from './collection';
+import { Later } from './later';
 
 /** What a domain's rules mean, in the order in which nodes are tried. */
 export function describeDomain(domain: Tree) {
@@ -33,6 +34,8 @@ export const Domains = () => (
     detail={(element) => (
       <Detail element={element}>
         <p>{describeDomain(element)}</p>
+        <Later part="NodeOrder" domain={element} />
+        <Later part="AwayFromPreferred" domain={nameOf(element)} />
       </Detail>
     )}
     heads={[t('Nodes'), t('Rules'), t('Used by')]}

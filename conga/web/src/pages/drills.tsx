@@ -2,6 +2,7 @@
 import { type DrillCall, type WalkSummary } from '../api-types';
 import { formatDuration, t } from '../i18n';
 import { problemsOf } from '../model/health';
+import { personOf } from '../model/persons';
 import { shortName } from '../model/tree';
 import { walkState, walkTitle } from '../model/walks';
 import { live } from '../state/live';
@@ -69,7 +70,7 @@ const Reports = ({ all }: { all: WalkSummary[] }) => (
       <Time ms={one.id} />,
       <State {...walkState(one.state)} />,
       outagesOf(one),
-      one.by,
+      personOf(one.by),
     ]}
   />
 );

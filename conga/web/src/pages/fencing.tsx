@@ -289,21 +289,38 @@ export function FencingCells({
   });
 }
 
+/** The devices whose settings for some node are new in the draft. */
+const changedDevices = () => [
+  ...new Set(
+    nodesOf(draftRoot()).flatMap((node) =>
+      devicesUsedBy(node).filter((device) => {
+        const use = { node: nameOf(node), device };
+        return settingsOf(draftRoot(), use) !== settingsOf(activeRoot(), use);
+      }),
+    ),
+  ),
+];
+
+async function testDevices(devices: string[], ofDraft: boolean) {
+  const answers: Attributes[] = [];
+  for (const device of devices) {
+    const root = draftRoot();
+    const some = await api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), { device });
+    answers.push(...some.map((one) => ({ ...one, device })));
+    if (isFile()) recordTest(root, device, some);
+    testsDone.value++;
+  }
+  return answers;
+}
+
+/** Tests the fence devices that a cluster's draft changes. A file may be meant for another network. */
+export const testChangedDevices = () => testDevices(!isFile() && may('APPLY') ? changedDevices() : [], true);
+
 export function FenceTest({ devices, applied }: { devices: string[]; applied?: boolean }) {
   const ofDraft = !applied && may('APPLY');
   async function test() {
     if (!applied) await loadDraft();
-    const answers: Attributes[] = [];
-    for (const device of devices) {
-      const root = draftRoot();
-      const some = await api<Attributes[]>('POST', inCluster(ofDraft ? '/draft/fence-test' : '/fence-test'), {
-        device,
-      });
-      answers.push(...some.map((one) => ({ ...one, device })));
-      if (isFile()) recordTest(root, device, some);
-      testsDone.value++;
-    }
-    return answers;
+    return testDevices(devices, ofDraft);
   }
   const dialog = (
     <Dialog title={t('Test of {0}', devices.join(', '))}>

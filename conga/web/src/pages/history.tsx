@@ -3,9 +3,10 @@ import { useState } from 'preact/hooks';
 import { type BlameLine, type HistoryDifference, type HistoryVersionChanges } from '../api-types';
 import { formatTime, t } from '../i18n';
 import { api, banner, inCluster } from '../state/api';
-import { draftRequest } from '../state/draft';
+import { draft, draftRequest, rollback } from '../state/draft';
 import { live } from '../state/live';
 import { clusterName, go, link, route, useQuery } from '../state/router';
+import { loadVersions } from '../state/versions';
 import { type Attributes, type Version } from '../types';
 import { Check, Choice } from '../ui/dialog';
 import { Difference } from '../ui/difference';
@@ -15,13 +16,9 @@ import { Button, Filter, Head, Loaded, Section, State, Table, Time, useOptional 
 const SIGNS: Attributes = { added: '+', changed: '~', removed: '−' };
 const MOST_NAMED = 4;
 
-/** ccsd records ricci's account and the person behind it: "root (ann)". */
-const withPerson = (version: Version) => ({ ...version, by: version.by.replace(/^root \((.+)\)$/, '$1') });
-
-export const loadVersions = async () => (await api<Version[]>('GET', inCluster('/versions'))).map(withPerson);
-
 async function rollBack(version: number) {
   await draftRequest('POST', `/versions/${version}/rollback`);
+  rollback.value = { version, revision: draft.value!.revision };
   go(link('review'));
 }
 

@@ -11,7 +11,7 @@ import { link } from '../state/router';
 import { Check } from '../ui/dialog';
 import { Lanes } from '../ui/lanes';
 import { Head, Icon, Loaded, Note, Section, Table, Time, useOptional, usePaging } from '../ui/parts';
-import { Outages, worstOutage } from './outages';
+import { Outages, stoppedOnPurpose, worstOutage } from './outages';
 import { few } from './what-if';
 
 const WEEK_SECONDS = 7 * 86_400;
@@ -34,14 +34,14 @@ const Line = ({ of: { text, tone, quoted }, href }: { of: Told; href?: string })
 
 export const IncidentTable = ({ incidents }: { incidents: Incident[] }) => (
   <Table
-    heads={[t('Time'), t('What happened'), t('Longest outage')]}
+    heads={[t('Time'), t('What happened'), t('Down for')]}
     items={incidents}
     first={10}
     cards
     row={(one) => [
       <Time ms={beginningOf(one)} />,
       <Line of={headline(one)} href={link('activity', one.id)} />,
-      worstOutage(one.outages),
+      worstOutage(one),
     ]}
   />
 );
@@ -158,7 +158,7 @@ function Details({ of, record }: { of: Incident; record: Incidents }) {
         ))}
         <Failure of={of} />
         <Picture of={of} />
-        <Outages all={of.outages} />
+        <Outages all={of.outages} stopped={stoppedOnPurpose(of)} />
         <Section title={t('Events')}>
           <Events all={of.events} zeroMs={zeroMs} />
           {of.leftOut > 0 && <p class="help">{t('Later events that are not shown: {0}.', of.leftOut)}</p>}

@@ -2,7 +2,7 @@
 import { t } from '../i18n';
 import { about, api, banner, isFile, loadSession, passwordWanted, session } from '../state/api';
 import { go, pageName } from '../state/router';
-import { Dialog, Input, SubmitForm } from '../ui/dialog';
+import { Dialog, Input, NewPassword, SubmitForm } from '../ui/dialog';
 import { Head } from '../ui/parts';
 
 export function Login() {
@@ -46,15 +46,17 @@ export function Login() {
           complete="username"
           help={setup ? t('Or @group, for all members of a system group.') : undefined}
         />
-        <Input
-          name="password"
-          label={t('Password')}
-          secret
-          optional={setup}
-          complete={setup ? 'new-password' : 'current-password'}
-          help={setup ? t('At least 10 characters. Leave it empty for a system account.') : undefined}
-        />
+        {setup ? (
+          <NewPassword label={t('Password')} optional />
+        ) : (
+          <Input name="password" label={t('Password')} secret complete="current-password" />
+        )}
       </SubmitForm>
+      {!about.value.setup && (
+        <p class="gap-top">
+          {setup ? <a href="/">{t('Log in')}</a> : <a href="/setup">{t('Use a one-time password')}</a>}
+        </p>
+      )}
       {!certificateFirst && <div class="gap-top">{byCertificate}</div>}
     </>
   );

@@ -1,14 +1,17 @@
 // The daemons' logs, of all nodes or of one.
 import { useState } from 'preact/hooks';
 import { t } from '../i18n';
+import { silentNodes } from '../model/health';
 import { api, atNode, may } from '../state/api';
 import { live, pollRound } from '../state/live';
 import { useQuery } from '../state/router';
 import { Check, Choice } from '../ui/dialog';
 import { Filter, Head, Loaded, Table } from '../ui/parts';
+import { Unanswered } from './incident';
 
 /** Lines as time, node and message, newest first. */
 export async function loadLogs(nodes: string[]) {
+  if (!nodes.length) throw new Error(t('No node answers, so this list cannot be read.'));
   const logs = await Promise.all(nodes.map((node) => api<string[]>('GET', atNode(node, 'log'))));
   return logs
     .flatMap((lines, index) => lines.map((line) => [line.slice(0, 23), nodes[index], line.slice(24)]))
@@ -51,6 +54,7 @@ export function Logs() {
         <Filter value={filter} onInput={setFilter} />
         <Check name="" label={t('Follow')} on={follows} onChange={setFollows} />
       </div>
+      {!node && nodes.length > 0 && <Unanswered nodes={silentNodes(live.value!)} />}
       <Loaded
         key={node}
         from={() => loadLogs(nodes)}

@@ -110,12 +110,16 @@ function resourceChoice(service: string) {
   };
 }
 
+const durationChoice = (endless: string) => ({
+  label: t('Duration'),
+  options: [option(endless), ...['10m', '1h', '8h', '1d', '7d'].map((time) => option(time, '--for', time))],
+});
+
 function banChoices({ owner }: Service) {
   const nodes = [...new Set([owner, ...live.value!.status.nodes.map((one) => one.name)])].filter(Boolean);
-  const times = ['10m', '1h', '8h', '1d', '7d'].map((time) => option(time, '--for', time));
   return [
     { label: t('Node'), options: nodes.map((name) => option(name, name)) },
-    { label: t('Duration'), options: [option(t('until it is cleared')), ...times] },
+    durationChoice(t('until it is cleared')),
   ];
 }
 
@@ -131,7 +135,8 @@ export function ServiceActions({ service }: { service: Service }) {
     <>
       <CommandButton {...placing(service)} />
       {started && offer('restart', resource)}
-      {started && offer('pause', resource)}
+      {started && offer('reload', resource)}
+      {started && offer('pause', resource, durationChoice(t('until it is resumed')))}
       {hasProblem('resource-paused', service.name) && offer('resume', resource)}
       {offer('ban', ...banChoices(service))}
       {offer('clear', { label: t('Bans'), options: [option(t('lift them')), option(t('keep them'), '--keep-bans')] })}
@@ -220,13 +225,20 @@ export function NodeActions({ name }: { name: string }) {
   const node = nodeStatus(name);
   const member = node?.state === 'member';
   const reachable = live.value!.agents[name] === '';
+  // A machine that is connected and silent is most likely off, and needs no new connection.
+  const connected = name in live.value!.agents;
+  const connect = (
+    <Button
+      needs="MEMBERSHIP"
+      kind={connected ? undefined : 'primary'}
+      onClick={() => ask(<ConnectNode name={name} />)}
+    >
+      {t('Connect machine…')}
+    </Button>
+  );
   return (
     <>
-      {!reachable && (
-        <Button needs="MEMBERSHIP" kind="primary" onClick={() => ask(<ConnectNode name={name} />)}>
-          {t('Connect machine…')}
-        </Button>
-      )}
+      {!connected && connect}
       {reachable && !node?.rgmanager && <CommandButton commands={[['start', name]]} />}
       {!isDrainedByWalk(live.value!, name) && (
         <CommandButton commands={[['node', node?.maintenance ? 'resume' : 'drain', name]]} />
@@ -236,6 +248,7 @@ export function NodeActions({ name }: { name: string }) {
       {reachable && <RebootButton names={[name]} />}
       <CommandButton commands={[['node', 'fence', name]]} />
       <ConfirmOff name={name} />
+      {connected && !reachable && connect}
     </>
   );
 }

@@ -2,23 +2,23 @@
 import { useRef } from 'preact/hooks';
 import { formatTime, t } from '../i18n';
 import { isAlarm, isUndriven, openWalk, type Problem, problemsOf, serviceState } from '../model/health';
-import { isStale, live, now, serviceStatus } from '../state/live';
+import { isStale, live, now } from '../state/live';
 import { link } from '../state/router';
+import { loadVersions } from '../state/versions';
 import { type Status } from '../types';
 import { Age, Facts, Icon, Note, Section, useOptional, usePaging, Waiting } from '../ui/parts';
 import { Board } from './board';
 import { CommandButton } from './command';
 import { EventTable } from './events';
-import { LostNodeActions } from './fencing';
-import { loadVersions } from './history';
 import { Later } from './later';
-import { ServiceActions } from './operations';
-import { AbsentNodesButton } from './override';
-import { Cause, Explained, problems, Remedy } from './problems';
+import { Cause, Causes, Explained, problems, Remedy } from './problems';
 import { StartNote } from './start-offer';
 import { Votes } from './votes';
+import { WaysOut } from './ways-out';
 
 const MOST_PROBLEMS = 8;
+/** More would push the board off a laptop's screen. */
+const PROBLEMS_IN_ALARM = 2;
 
 /** A board with more nodes gets the whole width. */
 const NODES_BESIDE_RAIL = 3;
@@ -48,6 +48,10 @@ export function Overview() {
   const { status, events } = live.value;
   const [worst] = problems.value;
   const running = status.services.filter((service) => serviceState(status, service) === 'started').length;
+  const ordered = status.services.filter(
+    ({ name, state }) =>
+      state === 'disabled' && !problems.value.some((one) => one.kind === 'service-given-up' && one.subject === name),
+  ).length;
   const members = status.nodes.filter((node) => node.state === 'member').length;
   const tone = isStale.value ? 'unknown' : walking ? 'busy' : (worst?.tone ?? 'ok');
   const alarm = !isStale.value && worst && isAlarm(worst);
@@ -65,10 +69,11 @@ export function Overview() {
                 {t(
                   'Services running: {0} of {1}. Nodes in the cluster: {2} of {3}.',
                   running,
-                  status.services.length,
+                  status.services.length - ordered,
                   members,
                   status.nodes.length,
-                )}
+                )}{' '}
+                {ordered > 0 && t('Stopped by an order: {0}.', ordered)}
               </p>
             )}
           </div>
@@ -163,7 +168,7 @@ function ActiveVersion({ status }: { status: Status }) {
   );
 }
 
-const Advice = (problem: Problem) => (
+const Advice = (problem: Problem & { hasCauses?: boolean }) => (
   <>
     <a href={link(...problem.page)}>
       <b>{problem.title}</b>
@@ -185,19 +190,8 @@ function Clock({ sinceMs }: { sinceMs: number }) {
   );
 }
 
-function WayOut({ kind, subject, command }: Problem) {
-  const service = kind === 'service-failed' && serviceStatus(subject);
-  if (kind === 'node-lost') return <LostNodeActions name={subject} />;
-  return (
-    <div class="actions">
-      {service ? <ServiceActions service={service} /> : <CommandButton commands={[command]} />}
-      {/^(no-quorum|minority)$/.test(kind) && <AbsentNodesButton minority={kind === 'minority'} />}
-    </div>
-  );
-}
-
 function Alarm({ worst }: { worst: Problem }) {
-  const [shown, more] = usePaging(problems.value, MOST_PROBLEMS);
+  const [shown, more] = usePaging(problems.value, PROBLEMS_IN_ALARM);
   const others = problems.value.filter(isAlarm).slice(1, 4);
   return (
     <div class="alarm">
@@ -211,14 +205,14 @@ function Alarm({ worst }: { worst: Problem }) {
       </div>
       <div class="alarm-body">
         <Section title={t('What is happening')}>
-          <EventTable events={live.value!.events.slice(0, 3)} />
+          {worst.failures.length ? <Causes {...worst} /> : <EventTable events={live.value!.events.slice(0, 3)} />}
         </Section>
         <Section title={t('What you can do')}>
           <ol class="todo">
             {shown.map((problem) => (
               <li>
-                <Advice {...problem} />
-                <WayOut {...problem} />
+                <Advice {...problem} hasCauses={problem !== worst || !worst.failures.length} />
+                <WaysOut {...problem} />
               </li>
             ))}
           </ol>

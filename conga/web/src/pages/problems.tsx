@@ -1,6 +1,7 @@
 // What is wrong with the cluster, and the words that explain one problem.
 import { computed } from '@preact/signals';
 import { t } from '../i18n';
+import { failureText } from '../model/failures';
 import { type Problem, problemsOf } from '../model/health';
 import { live } from '../state/live';
 import { Age } from '../ui/parts';
@@ -21,14 +22,30 @@ export const Cause = ({ text }: { text: string }) =>
     </p>
   ) : null;
 
-export const Explained = ({ cause, remedy, sinceMs, seenBy }: Problem) => (
-  <>
-    <p>
-      <Remedy text={remedy} />
-    </p>
+const MOST_FAILURES = 3;
+
+/** What has failed, and the program's own words. A problem without such values has the sentence of a daemon. */
+export const Causes = ({ cause, failures }: Problem) =>
+  failures.length ? (
+    <>
+      {failures.slice(0, MOST_FAILURES).map((one) => (
+        <p class="cause">
+          {failureText(one)} {one.output && <code>{one.output}</code>}
+        </p>
+      ))}
+    </>
+  ) : (
     <Cause text={cause} />
+  );
+
+export const Explained = ({ hasCauses = true, ...problem }: Problem & { hasCauses?: boolean }) => (
+  <>
+    {hasCauses && <Causes {...problem} />}
+    <p>
+      <Remedy text={problem.remedy} />
+    </p>
     <p class="help">
-      <Age ms={sinceMs} /> {seenBy && `· ${t('Seen from')} ${seenBy}`}
+      <Age ms={problem.sinceMs} /> {problem.seenBy && `· ${t('Seen from')} ${problem.seenBy}`}
     </p>
   </>
 );

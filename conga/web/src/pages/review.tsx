@@ -1,8 +1,8 @@
 // The draft before it is applied: findings, effect and difference.
 import { type CommandReport, type DraftApplied } from '../api-types';
 import { t, translateMessage } from '../i18n';
-import { api, banner, inCluster, isFile, may, session } from '../state/api';
-import { activeRoot, draft, draftRequest, loadDraft } from '../state/draft';
+import { api, banner, inCluster, isFile, may, session, showFailure } from '../state/api';
+import { activeRoot, draft, draftRequest, loadDraft, rollback } from '../state/draft';
 import { live } from '../state/live';
 import { link } from '../state/router';
 import { succeeded } from '../state/tasks';
@@ -12,16 +12,20 @@ import { Difference, twoColumns } from '../ui/difference';
 import { Button, Facts, Findings, Head, Loaded, Note, Section } from '../ui/parts';
 import { Changes } from './changes';
 import { answerTo, Report } from './command';
-import { FenceWarnings } from './fencing';
+import { FenceWarnings, testChangedDevices } from './fencing';
+import { AwayFromPreferred } from './preferred';
 import { strandedBy, Stranding } from './what-if';
 
 export function Review() {
   const { difference, findings, outdated, revision, canUndo } = draft.value!;
   if (!difference.length)
     return (
-      <Head title={t('Review')} lead={t('Your draft has no changes.')}>
-        {session.value!.member && <SendButton />}
-      </Head>
+      <>
+        <Head title={t('Review')} lead={t('Your draft has no changes.')}>
+          {session.value!.member && <SendButton />}
+        </Head>
+        <AwayFromPreferred />
+      </>
     );
   const discard = (
     <Dialog title={t('Discard the draft')} verb={t('Discard')} danger onSubmit={() => draftRequest('DELETE', '/draft')}>
@@ -40,9 +44,7 @@ export function Review() {
             {t('Undo last change')}
           </Button>
         )}
-        <Button needs="EDIT" onClick={() => ask(discard)}>
-          {t('Discard')}…
-        </Button>
+        <Button onClick={() => ask(discard)}>{t('Discard')}…</Button>
       </Head>
       <div class={twoColumns.value ? 'stack' : 'halves wide-left'}>
         <div class="stack">
@@ -60,7 +62,7 @@ export function Review() {
           <Section title={t('Effect')}>
             <Loaded
               key={revision}
-              from={() => preview(revision)}
+              from={async () => (await Promise.all([preview(revision), tested(revision)]))[0]}
               version={JSON.stringify([live.value?.status.quorum, live.value?.status.nodes])}
             >
               {(impact) => (
@@ -90,13 +92,28 @@ export function Review() {
 /** The draft that is being applied keeps its preview: its own update would make a new one fail as outdated. */
 let applying: { revision: string; report: CommandReport } | undefined;
 
+let lastTest: { revision: string; done: Promise<unknown> } | undefined;
+
+/** Each revision is tested once. A test that cannot be made holds up no repair. */
+function tested(revision: string) {
+  if (lastTest?.revision !== revision)
+    lastTest = {
+      revision,
+      done: testChangedDevices().catch((failure: Error) => failure.cause === 'outdated' || showFailure(failure)),
+    };
+  return lastTest.done;
+}
+
+const reasonFor = (revision: string) =>
+  rollback.value?.revision === revision ? `rollback to version ${rollback.value.version}` : '';
+
 /** `quorate` judges the draft, except for a planner, a file and a stopped cluster. */
 async function preview(revision: string) {
+  if (applying?.revision === revision) return applying.report;
   try {
     if (!isFile() && may('APPLY'))
       return await api<CommandReport>('POST', inCluster('/config-commands/preview'), { revision });
   } catch (error) {
-    if (applying?.revision === revision) return applying.report;
     if ((error as Error).cause !== 'no-command') throw error;
   }
   return api<Impact>('POST', inCluster('/draft/preview'));
@@ -106,15 +123,24 @@ function CommandForm({ revision, report }: { revision: string; report: CommandRe
   async function apply({ comment, force, undo }: Attributes) {
     const update = { revision, comment, ...(force ? answerTo(report) : {}), undoOnFailure: !!undo };
     applying = { revision, report };
-    await succeeded(await api<Task>('POST', inCluster('/config-commands'), update));
-    await loadDraft();
+    try {
+      await succeeded(await api<Task>('POST', inCluster('/config-commands'), update));
+    } finally {
+      await loadDraft().finally(() => (applying = undefined));
+    }
     announce(t('Version {0} is applied.', activeRoot()!.attributes.config_version), []);
   }
   if (report.result === 'failed') return <Report of={report} />;
   return (
     <SubmitForm verb={t('Apply')} danger={report.result === 'refused'} onSubmit={apply}>
       <Report of={report} />
-      <Input name="comment" label={t('Reason')} optional help={t('Shown in the history.')} />
+      <Input
+        name="comment"
+        label={t('Reason')}
+        initial={reasonFor(revision)}
+        optional
+        help={t('Shown in the history.')}
+      />
       <Check name="undo" label={t('Undo a failed change even if a service is replicated, or only late')} />
     </SubmitForm>
   );

@@ -107,10 +107,11 @@ function ServiceDetail({ element }: { element: Tree }) {
   const service = serviceStatus(fullName(element));
   const state = stateOf(element);
   const domain = domainOf(element);
-  // Why a service waits is part of its explanation.
-  const problem =
-    /started|failed|unknown|disabled/.test(state ?? '') &&
-    problems.value.find((one) => one.page[1] === fullName(element));
+  // Why a service waits is part of its explanation, unless its resources have failed.
+  const problem = problems.value.find(
+    (one) =>
+      one.page[1] === fullName(element) && (one.failures.length || /started|failed|unknown|disabled/.test(state ?? '')),
+  );
   // A resource can fail and recover without a change of its service.
   const { result } = useResult(
     async () => service && api<Explanation>('GET', inCluster('/explain?service=' + encodeURIComponent(service.name))),
@@ -122,9 +123,12 @@ function ServiceDetail({ element }: { element: Tree }) {
       element={element}
       state={state}
       actions={service && <ServiceActions service={service} />}
-      lead={
-        service && state === 'started' ? t('Runs on {0} since {1}.', whereOf(service), formatTime(service.sinceMs)) : ''
-      }
+      lead={[
+        element.attributes.description,
+        service && state === 'started' && t('Runs on {0} since {1}.', whereOf(service), formatTime(service.sinceMs)),
+      ]
+        .filter(Boolean)
+        .join(' · ')}
     >
       {problem && (
         <Note tone={problem.tone}>
@@ -144,7 +148,7 @@ function ServiceDetail({ element }: { element: Tree }) {
       <Instances service={fullName(element)} />
       <Dependencies element={element} />
       {result instanceof Error && <Note tone="error">{result.message}</Note>}
-      {why && <Reasons why={why} service={fullName(element)} />}
+      {why && <Reasons why={why} service={fullName(element)} waits={!problem?.failures.length} />}
       {service && (
         <LastRuns
           service={service.name}
@@ -156,6 +160,7 @@ function ServiceDetail({ element }: { element: Tree }) {
       {domain && (
         <Section title={t('Failover domain')}>
           <p>{describeDomain(domain)}</p>
+          <Later part="AwayFromPreferred" service={fullName(element)} />
           {isDrafted(element) && (
             <details>
               <summary>{t('Edit the domain of {0}', usersOf(domain))}</summary>
@@ -235,14 +240,14 @@ function Dependencies({ element }: { element: Tree }) {
   );
 }
 
-function Reasons({ why, service }: { why: Explanation; service: string }) {
+function Reasons({ why, service, waits }: { why: Explanation; service: string; waits: boolean }) {
   const isUnfit = (node: string) =>
     live.value?.status.instances.some(
       (one) => one.service === service && one.node === node && (one.state === 'failed' || instanceTone(one)),
     );
   return (
     <>
-      {why.waitsFor && (
+      {waits && why.waitsFor && (
         <Note tone="warn">
           {t('It waits for:')} <code>{why.waitsFor}</code>
         </Note>

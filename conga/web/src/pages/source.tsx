@@ -4,11 +4,20 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { ImportButton } from '../forms/convert';
 import { language, t } from '../i18n';
 import { descendants, formPageOf, nameOf } from '../model/tree';
-import { may, showFailure } from '../state/api';
-import { catalogue, draft, draftRequest, draftRoot, pendingEdits } from '../state/draft';
+import { inCluster, may, showFailure } from '../state/api';
+import {
+  catalogue,
+  draft,
+  draftRequest,
+  draftRoot,
+  loadDraft,
+  ownRefusedText,
+  pendingEdits,
+  refusedText,
+} from '../state/draft';
 import { go, link, route } from '../state/router';
 import { type Tree } from '../types';
-import { Button, Findings, Head, Loaded, Section, usePaging } from '../ui/parts';
+import { Button, Findings, Head, Loaded, Note, Section, usePaging } from '../ui/parts';
 
 type EditorModule = typeof import('../xml-editor');
 
@@ -70,7 +79,9 @@ function showForm(line: number) {
 function Editor({ module }: { module: EditorModule }) {
   const host = useRef<HTMLDivElement>(null);
   const controls = useRef<ReturnType<EditorModule['createEditor']>>(null);
+  const settle = useRef<(keep: boolean) => Promise<void>>(null);
   useLayoutEffect(() => {
+    const address = inCluster('/draft');
     let timer = 0;
     /** Whether the editor holds text that the server has not accepted. It is never overwritten then. */
     let unsaved = false;
@@ -91,16 +102,34 @@ function Editor({ module }: { module: EditorModule }) {
           await draftRequest('PUT', '/draft', () => ({ text, revision }));
           revision = draft.value!.revision;
           unsaved = editor.text() !== text;
+          refusedText.value = undefined;
           editor.mark(draft.value!.findings);
         })
-        .catch(showFailure)
+        .catch((failure: Error) => {
+          refusedText.value = { address, text };
+          if (failure.cause !== 'version-conflict') showFailure(failure);
+        })
         .finally(() => pendingEdits.value--);
     }
+    function showDraft() {
+      revision = draft.value!.revision;
+      editor.show(draft.value!.text);
+      editor.mark(draft.value!.findings);
+    }
+    settle.current = async (keep) => {
+      await loadDraft();
+      revision = draft.value!.revision;
+      if (keep) return save();
+      unsaved = false;
+      refusedText.value = undefined;
+      showDraft();
+    };
+    if (ownRefusedText() !== undefined) {
+      unsaved = true;
+      editor.show(ownRefusedText()!);
+    }
     const stop = effect(() => {
-      if (!draft.value || unsaved || draft.value.revision === revision) return;
-      revision = draft.value.revision;
-      editor.show(draft.value.text);
-      editor.mark(draft.value.findings);
+      if (draft.value && !unsaved && draft.value.revision !== revision) showDraft();
     });
     const askFirst = (event: Event) => unsaved && event.preventDefault();
     addEventListener('beforeunload', askFirst);
@@ -126,6 +155,15 @@ function Editor({ module }: { module: EditorModule }) {
           </Button>
           <Button onClick={() => showForm(controls.current!.line())}>{t('Show form')}</Button>
         </div>
+        {ownRefusedText() !== undefined && (
+          <Note tone="warn">
+            <p>{t('This text is not saved. The draft may have been changed in another window.')}</p>
+            <div class="actions">
+              <Button onClick={() => settle.current!(true)}>{t('Replace the draft with this text')}</Button>
+              <Button onClick={() => settle.current!(false)}>{t('Drop this text and show the draft')}</Button>
+            </div>
+          </Note>
+        )}
         <div class="editor" ref={host} />
         <div aria-live="polite">
           <Findings items={draft.value!.findings} />

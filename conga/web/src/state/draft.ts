@@ -8,6 +8,12 @@ import { api, banner, inCluster, isFile } from './api';
 
 export const draft = signal<Draft | undefined>(undefined);
 export const catalogue = signal<Catalogue | undefined>(undefined);
+/** The earlier version that the draft was made from. It counts as long as the draft has this revision. */
+export const rollback = signal<{ version: number; revision: string } | undefined>(undefined);
+/** Text of the XML editor that the server has refused, by the address of its draft. It stays until the user decides. */
+export const refusedText = signal<{ address: string; text: string } | undefined>(undefined);
+export const ownRefusedText = () =>
+  refusedText.value?.address === inCluster('/draft') ? refusedText.value.text : undefined;
 export const pendingEdits = signal(0);
 export const draftRoot = () => draft.value!.root[0];
 /** The configuration that is active now, however old the draft is. */
@@ -19,7 +25,7 @@ export const listed = (elementsOf: (root?: Tree) => Tree[]) =>
 addEventListener('beforeunload', (event) => {
   // A field goes into the draft when it is left.
   if (document.activeElement instanceof HTMLInputElement) document.activeElement.blur();
-  if (unsentEdits || (isFile() && draft.peek()?.difference.length)) event.preventDefault();
+  if (unsentEdits || refusedText.peek() || (isFile() && draft.peek()?.difference.length)) event.preventDefault();
 });
 
 let queue: Promise<unknown> = Promise.resolve();

@@ -21,7 +21,9 @@ export function go(address: string, replace = false) {
 
 /** A page's setting that is kept in the address, so that a view can be shared. */
 export function useQuery(name: string): [string, (value: string) => void] {
-  const [value, setValue] = useState(new URLSearchParams(location.search).get(name) ?? '');
+  const given = new URLSearchParams(location.search).get(name) ?? '';
+  // Filters are matched in lower case.
+  const [value, setValue] = useState(name === 'filter' ? given.toLowerCase() : given);
   function change(next: string) {
     const address = new URL(location.href);
     if (next) address.searchParams.set(name, next);

@@ -26,7 +26,9 @@ export function SubmitForm({ verb, danger, onSubmit, onCancel, children }: Submi
     setBusy(true);
     setError('');
     try {
-      await onSubmit?.(Object.fromEntries(new FormData(event.target as HTMLFormElement)) as Attributes);
+      await onSubmit?.(
+        withoutRepetition(Object.fromEntries(new FormData(event.target as HTMLFormElement)) as Attributes),
+      );
     } catch (failure) {
       setError((failure as Error).message);
     }
@@ -120,6 +122,28 @@ export function Input({
       )}
     </div>
   );
+}
+
+/** A new password, which is typed twice. */
+export const NewPassword = ({ label, optional }: { label: string; optional?: boolean }) => (
+  <>
+    <Input
+      name="password"
+      label={label}
+      secret
+      optional={optional}
+      complete="new-password"
+      help={optional ? t('At least 10 characters. Leave it empty for a system account.') : undefined}
+    />
+    <Input name="repeated" label={t('Repeat the password')} secret optional={optional} complete="new-password" />
+  </>
+);
+
+/** The values of a form without the second copy of its new password. */
+function withoutRepetition({ repeated, ...values }: Attributes) {
+  if (repeated !== undefined && repeated !== values.password)
+    throw new Error(t('The two passwords differ. Type them again.'));
+  return values;
 }
 
 /** An option is a value, or a value and its label. */

@@ -157,6 +157,18 @@ class BrowserTest {
         onARunningCluster("drills");
     }
 
+    @Test
+    @Tag("nightly")
+    void consoleHelpsInAnOutageAndTellsTheTruthOfOrdersAndDrafts() throws Exception {
+        onARunningCluster("outage");
+    }
+
+    @Test
+    @Tag("nightly")
+    void consoleKeepsPeopleAndTheirWorkApart() throws Exception {
+        onARunningCluster("people");
+    }
+
     private void onARunningCluster(String scenario) throws Exception {
         try (var machines = Machines.boot(folder, 3)) {
             for (var machine : machines.all()) {
