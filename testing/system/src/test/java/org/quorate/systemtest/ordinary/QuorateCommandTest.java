@@ -91,12 +91,36 @@ class QuorateCommandTest extends OneCluster {
         cluster.await("the restart", () -> owner.run("sh", "-c", "[ -e /run/app ] && [ ! -s /run/app ]").success());
 
         assertThat(exits(0, "echo new > /etc/app.conf; quorate status app"))
-                .contains("the health check of script:app fails: exit status 1", "Files of app differ");
+                .contains("the health check of script:app failed on node" + owner.number(), "Files of app differ");
         assertThat(exits(0, "quorate service sync app && quorate service clear app")).contains("replace /etc/app.conf");
         assertThat(cluster.nodes()).map(node -> NodeFiles.text(node, "etc/app.conf")).containsOnly("new\n");
     }
 
     @Test
+    @Tag("nightly")
+    void anOrderThatAColleagueOvertakesFails() {
+        cluster.nodes().forEach(node -> sh(node, "sed 's,start),start) [ -p /run/gate ] \\&\\& : > /run/gate"
+                + " \\&\\& sleep 5;,' /etc/app > /etc/gated; chmod +x /etc/gated"));
+        exits(0, "quorate service add gated script file=/etc/gated && quorate service move gated node1");
+
+        assertThat(exits(1, "mkfifo /run/gate; quorate service restart gated & cat /run/gate; clusvcadm -d gated;"
+                + " wait $!")).contains("service:gated is stopped").doesNotContain("The cluster has settled");
+    }
+
+    @Test
+    @Tag("nightly")
+    void mistakesInHealthChecksAndFilesAreFoundBeforeAnyChange() {
+        sh(first(), "useradd -r only-here; echo new > /etc/own.conf; chown only-here /etc/own.conf");
+        exits(0, "quorate service add app script name=app file=/etc/app __files=/etc/own.conf");
+
+        assertThat(exits(2, "quorate service set app --health tcp://localhost:1")).contains("for one resource");
+        assertThat(exits(2, "quorate service set app depend=shp")).contains("did you mean");
+        assertThat(exits(4, "quorate service set app app --health /opt/prob -n")).contains("has no program /opt/prob");
+        assertThat(exits(0, "quorate service sync app -n")).contains("node2 is left out", "only-here");
+    }
+
+    @Test
+    @Tag("nightly")
     void aPausedDependentIsNamedAndADeadProgramIsFoundAtOnce() {
         exits(0, ADD_FOLLOWER + " && quorate service pause app");
         assertThat(exits(4, "quorate service stop shop -n")).contains("service:app is paused", "without service:shop");
@@ -146,6 +170,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void aTypingMistakeTakesNothingDown() {
         var server = NodeFiles.server(owner());
 
@@ -192,6 +217,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void aCopyUndoesOnlyItsOwnChanges() {
         exits(0, "cd /run; quorate config show | tee other | sed 's/<cluster /&alias=\"one\" /' > own");
         exits(0, "quorate config apply /run/own");
@@ -300,6 +326,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void eachCommandAnswersInItsOwnWords() {
         exits(0, "clusvcadm -r shop -m node2; clusvcadm -Z shop");
         try {
@@ -338,6 +365,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void noUserHoldsUpRoot() {
         Blade node = first();
         // It looks like an agent that a crashed rgmanager has left.
@@ -370,6 +398,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void noUserPassesForADaemonOrLeadsItsScriptAstray() {
         long imitation = startAsNobody("/usr/sbin/qdiskd");
         exits(0, "echo " + imitation + " > /run/cluster/qdiskd.pid");
@@ -391,6 +420,7 @@ class QuorateCommandTest extends OneCluster {
     }
 
     @Test
+    @Tag("nightly")
     void aCommandLineStaysOutOfAReport() {
         assertThat(exits(0, """
                 sed 's|<rm[^>]*>|&<check name="c" program="true -a Hunter2"/>|' /etc/template > /tmp/check.conf
