@@ -63,7 +63,7 @@
     <quorate.tags.quick>!system &amp; !installed &amp; (${quorate.tags})</quorate.tags.quick>
     <!-- How many JVMs run a module's quick tests. Two are for the modules that most others wait for. -->
     <quorate.quick.forks>1</quorate.quick.forks>
-    <!-- Whether the quick tests run only a sample of their seeds and modes; see the class Sample. CI runs all. -->
+    <!-- Whether the quick tests run only a sample of their seeds and modes; see the class Sample. -->
     <quorate.sample>true</quorate.sample>
     <skipTests>false</skipTests>
     <quorate.skip.quick-tests>${skipTests}</quorate.skip.quick-tests>

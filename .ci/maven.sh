@@ -35,9 +35,11 @@ verdict() {
         org.quorate.systemtest.ci.Verdict "$@"
 }
 
-# reported COMMAND...: runs Maven's tests with all their seeds. Their reports get the name of the part, and the verdict
-# judges the failures.
-reported() { "$@" -Dquorate.sample=false -Dmaven.test.failure.ignore=true -Dsurefire.reportNameSuffix="$report"; }
+# reported COMMAND...: runs Maven's tests, with all their seeds unless sample is true. Their reports get the name of the
+# part, and the verdict judges the failures.
+reported() {
+    "$@" -Dquorate.sample="${sample:-false}" -Dmaven.test.failure.ignore=true -Dsurefire.reportNameSuffix="$report"
+}
 
 # judge PART COMMAND...: runs tests, and fails if the command or the verdict on their reports does.
 judge() {

@@ -1,8 +1,8 @@
 package org.quorate.testing;
 
 /**
- * The share of a long test that a plain {@code mvn test} runs, so that a newcomer soon has a result. CI, and any run
- * that names its tests, runs all of it.
+ * The share of a long test that a plain {@code mvn test} runs, so that a newcomer soon has a result. The nightly, and
+ * any run that names its tests, runs all of it.
  */
 public final class Sample {
     private static final int ONE_IN = 5;
