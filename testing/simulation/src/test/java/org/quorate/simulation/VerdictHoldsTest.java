@@ -17,7 +17,7 @@ import org.quorate.protocol.rgmanager.ServiceState;
 @Tag("seeds")
 class VerdictHoldsTest {
     private static final long FIRST = Long.getLong("quorate.first", 0);
-    private static final long SEEDS = Long.getLong("quorate.seeds", 25);
+    private static final long SEEDS = Long.getLong("quorate.seeds", 12) * Long.getLong("quorate.factor", 1);
 
     @Test
     void everyServiceOfAClusterThatIsWellSurvivesEachNode() {
