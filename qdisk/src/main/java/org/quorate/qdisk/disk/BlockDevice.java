@@ -14,6 +14,7 @@ import org.quorate.protocol.cman.NodeId;
 import org.quorate.qdisk.core.NodeSet;
 import org.quorate.qdisk.core.RecordArea;
 import org.quorate.qdisk.core.StatusBlock;
+import org.quorate.system.DirectFile;
 import org.quorate.system.SystemCalls;
 
 /** A block device or file, read and written past the page cache. For one thread; any call may hang. */

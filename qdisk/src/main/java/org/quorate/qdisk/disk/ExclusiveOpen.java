@@ -2,6 +2,7 @@ package org.quorate.qdisk.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.quorate.system.DirectFile;
 import org.quorate.system.SystemCalls;
 
 /**

@@ -12,7 +12,7 @@ import org.quorate.system.SystemLog;
 /** A program that {@link Arm64Test} runs on the emulated Java, with the installed jars. */
 final class NativeCalls {
     private static final List<String> CLASSES = List.of("system.MemoryLock", "system.PosixSpawn", "system.Priority",
-            "system.SystemCalls", "system.SystemLog", "cman.watchdog.ArmedDevice", "qdisk.disk.DirectFile",
+            "system.SystemCalls", "system.SystemLog", "cman.watchdog.ArmedDevice", "system.DirectFile",
             "system.Descriptors", "rgmanager.watch.AddressRemovals", "system.ChildProcess",
             "system.SpareThreads", "dlm.sysfs.KernelDevices", "dlm.sysfs.PortProbe", "dlm.sysfs.SocketAddresses");
     private static final int INFO = 6;

@@ -1,4 +1,4 @@
-package org.quorate.qdisk.disk;
+package org.quorate.system;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -14,14 +14,13 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import org.quorate.system.SystemCalls;
 
 /**
  * A file opened with open(2), for direct I/O. Java's own option aligns all I/O to the block size of the file system
  * that holds the device node. For /dev that is the page size, so with 16 or 64 KiB pages a node could not write just
  * its own 4096 bytes. For one thread, on 64-bit Linux.
  */
-final class DirectFile implements Closeable {
+public final class DirectFile implements Closeable {
     private static final int O_RDWR = 02;
     private static final int O_EXCL = 0200;
     private static final int O_DSYNC = 010000;
@@ -42,12 +41,12 @@ final class DirectFile implements Closeable {
     }
 
     /** Opens it past the page cache. A write returns once it is on the storage. */
-    static DirectFile open(Path path, boolean writable) throws IOException {
+    public static DirectFile open(Path path, boolean writable) throws IOException {
         return open(path, directFlag(System.getProperty("os.arch")) | (writable ? O_RDWR | O_DSYNC : 0));
     }
 
     /** Opens a block device for reading, which fails if the kernel holds it. */
-    static DirectFile openExclusively(Path device) throws IOException {
+    public static DirectFile openExclusively(Path device) throws IOException {
         return open(device, O_EXCL);
     }
 
@@ -56,7 +55,7 @@ final class DirectFile implements Closeable {
     }
 
     /** O_DIRECT of the kernel's asm/fcntl.h. A wrong number would be another flag, and reads would be cached. */
-    static int directFlag(String architecture) throws IOException {
+    public static int directFlag(String architecture) throws IOException {
         return switch (architecture) {
             case "amd64", "s390x", "riscv64", "loongarch64" -> 040000;
             case "aarch64" -> 0200000;
@@ -65,17 +64,18 @@ final class DirectFile implements Closeable {
         };
     }
 
-    long size() throws IOException {
+    /** In bytes. */
+    public long size() throws IOException {
         return call(state -> (long) LSEEK.invokeExact(state, descriptor, 0L, SEEK_END));
     }
 
     /** Reads into the remaining bytes of a direct buffer, without moving its position; returns how many were read. */
-    int read(ByteBuffer into, long offset) throws IOException {
+    public int read(ByteBuffer into, long offset) throws IOException {
         return transfer(PREAD, into, offset);
     }
 
     /** The reverse of {@link #read}. */
-    int write(ByteBuffer from, long offset) throws IOException {
+    public int write(ByteBuffer from, long offset) throws IOException {
         return transfer(PWRITE, from, offset);
     }
 
