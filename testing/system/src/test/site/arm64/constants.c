@@ -79,6 +79,7 @@ SAME(PortProbe, SOCK_CLOEXEC);
 SAME(PortProbe, SOL_SOCKET);
 SAME(PortProbe, SO_LINGER);
 SAME(PortProbe, SO_SNDTIMEO);
+SAME(PortProbe, SO_MARK);
 SAME(PortProbe, IPPROTO_TCP);
 SAME(PortProbe, TCP_QUICKACK);
 

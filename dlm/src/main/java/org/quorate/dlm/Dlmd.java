@@ -134,6 +134,7 @@ public final class Dlmd {
             follower.ifPresent(one -> one.activeIs(version));
             cman.joinGroup(EpochMembers.GROUP, false);
             var server = reactor.listen(paths.socket("dlmd"), () -> loop.get().programs().newConnection(self));
+            loop.get().awaitKernel();
             return () -> {
                 ending.set(true);
                 server.close();

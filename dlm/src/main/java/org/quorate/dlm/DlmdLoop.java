@@ -79,6 +79,11 @@ final class DlmdLoop implements Closeable {
         }
     }
 
+    /** Returns when the kernel accepts mounts, unless cluster.conf does not want that or it has failed. */
+    void awaitKernel() {
+        kernel.ifPresent(KernelLink::awaitFirstAttempt);
+    }
+
     LocalRequests programs() {
         return programs;
     }

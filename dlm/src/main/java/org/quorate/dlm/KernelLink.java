@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.quorate.config.ClusterConfig;
 import org.quorate.config.KernelLocking;
@@ -34,7 +35,8 @@ final class KernelLink implements KernelShell.Links {
     /** The wire numbers of the controllers' messages. */
     static final Messages<KernelMessage> WIRE = new Messages<KernelMessage>().with(1, KernelMessage.Report.class)
             .with(2, KernelMessage.Join.class).with(3, KernelMessage.Reaches.class)
-            .with(4, KernelMessage.Leave.class).with(5, KernelMessage.Stopped.class);
+            .with(4, KernelMessage.Leave.class).with(5, KernelMessage.Stopped.class)
+            .with(6, KernelMessage.DiskHangs.class);
 
     private static final Logger LOG = LoggerFactory.getLogger(KernelLink.class);
     private static final Duration RETRY = Duration.ofSeconds(10);
@@ -44,6 +46,7 @@ final class KernelLink implements KernelShell.Links {
     private final InetAddress address;
     private final GroupClient<KernelMessage> group;
     private final Consumer<LockEvent> core;
+    private final CompletableFuture<Void> firstAttempt = new CompletableFuture<>();
     private volatile Optional<KernelShell> shell = Optional.empty();
     /** The latest cluster.conf; this and the next two are guarded by this object. */
     private ClusterConfig config;
@@ -65,6 +68,11 @@ final class KernelLink implements KernelShell.Links {
         Thread.ofVirtual().name("kernel-start").start(this::keepTrying);
     }
 
+    /** Returns when the controller is on, or has said why not. */
+    void awaitFirstAttempt() {
+        firstAttempt.join();
+    }
+
     synchronized void follow(ClusterConfig next) {
         config = next;
         notifyAll();
@@ -74,10 +82,13 @@ final class KernelLink implements KernelShell.Links {
     private synchronized void keepTrying() {
         try {
             while (!closed && !tryToOpen()) {
+                firstAttempt.complete(null);
                 wait(RETRY.toMillis());
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
+        } finally {
+            firstAttempt.complete(null);
         }
     }
 

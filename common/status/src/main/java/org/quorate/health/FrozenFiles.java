@@ -7,8 +7,8 @@ import java.util.List;
  *
  * @param name     the mount point, or the lockspace if it has none
  * @param nodes    those on which it is frozen
- * @param waitsFor {@code quorum}, {@code fencing}, {@code port}, {@code journal}, or {@code nodes} for their dlmds and
- *                 kernels
+ * @param waitsFor {@code quorum}, {@code fencing}, {@code port}, {@code journal}, {@code disk}, or {@code nodes} for
+ *                 their dlmds and kernels
  * @param awaited  the nodes that it waits for, if any are known
  */
 public record FrozenFiles(String name, List<String> nodes, long sinceMs, String waitsFor, List<String> awaited) {
@@ -30,6 +30,8 @@ public record FrozenFiles(String name, List<String> nodes, long sinceMs, String 
             return "fencing";
         } else if (problem.isAdvised(Remedy.REMOUNT_FOR_JOURNAL)) {
             return "journal";
+        } else if (problem.isAdvised(Remedy.REPAIR_DISK_PATH)) {
+            return "disk";
         }
         return problem.isAdvised(Remedy.OPEN_KERNEL_PORT) ? "port" : "nodes";
     }

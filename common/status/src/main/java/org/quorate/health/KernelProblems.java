@@ -23,7 +23,8 @@ record KernelProblems(Map<String, KernelReport> reports, boolean disturbed, Opti
 
     /** Whether a problem is one of these. They hold without quorum too. */
     static boolean isOne(HealthProblem problem) {
-        return problem.is(ProblemKind.FILES_FROZEN, ProblemKind.MOUNT_WAITS, ProblemKind.NO_KERNEL_LOCKS);
+        return problem.is(ProblemKind.FILES_FROZEN, ProblemKind.MOUNT_WAITS, ProblemKind.NO_KERNEL_LOCKS,
+                ProblemKind.UNKNOWN_JOURNALS);
     }
 
     Stream<HealthProblem> all() {
@@ -33,7 +34,7 @@ record KernelProblems(Map<String, KernelReport> reports, boolean disturbed, Opti
         return Stream.of(frozen.values().stream().filter(nodes -> nodes.stream().anyMatch(this::counts))
                         .map(KernelProblems::frozen),
                 waits().filter(one -> !one.waiting().frozen() && counts(one)).map(KernelProblems::mountWaits),
-                troubles()).flatMap(some -> some);
+                troubles(), unknownJournals()).flatMap(some -> some);
     }
 
     private Stream<OnNode> waits() {
@@ -74,9 +75,16 @@ record KernelProblems(Map<String, KernelReport> reports, boolean disturbed, Opti
             case PORT -> problem.advised(Remedy.OPEN_KERNEL_PORT, names);
             case FENCING -> awaited.isEmpty() ? problem : problem.advised(Remedy.FENCE_FOR_FILES, names);
             case JOURNAL -> problem.advised(Remedy.REMOUNT_FOR_JOURNAL);
+            case DISK -> problem.advised(Remedy.REPAIR_DISK_PATH, names);
             case DAEMONS, RECOVERY, NONE ->
                     awaited.isEmpty() ? problem : problem.advised(Remedy.EXAMINE_AWAITED, names);
         };
+    }
+
+    private Stream<HealthProblem> unknownJournals() {
+        return reports.entrySet().stream().flatMap(report -> report.getValue().journals().stream().map(one ->
+                ProblemKind.UNKNOWN_JOURNALS.ofNode(report.getKey(), one.lockspace()).because("the file system had "
+                        + one.known() + " at its mount, and has " + one.present() + " now").seenBy(report.getKey())));
     }
 
     /** dlmd keeps its complaint until it ends, even after an update has removed the last use of the kernel's locks. */

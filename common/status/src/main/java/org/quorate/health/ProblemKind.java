@@ -111,6 +111,9 @@ public enum ProblemKind {
     MOUNT_WAITS(Severity.WARNING, "The mount of {1} waits on {0}",
             "It goes on by itself when the wait ends. If this lasts, read the output of `dlm_tool dump` and `dmesg`"
                     + " there."),
+    UNKNOWN_JOURNALS(Severity.WARNING, "{0} knows too few journals of {1}",
+            "The files would freeze for good if the user of a new journal failed. Unmount them there and mount them"
+                    + " again: run `quorate stop {0}` and `quorate start {0}`, for one node at a time."),
     CHECK_HANGS(Severity.WARNING, "A check of {0} hangs on {1}",
             "Look at the service and its storage there. It is recovered if the check reaches its timeout."),
     LINK_DOWN(Severity.WARNING, "Link {1} of {0} is down", "Repair it before the other link fails too."),

@@ -56,6 +56,9 @@ public enum Remedy {
             + " of `dlm_tool dump` and `dmesg` there."),
     REMOUNT_FOR_JOURNAL("Read the output of `dmesg` there. A node cannot replay a journal that was added after its"
             + " mount; in that case, reboot the nodes on which it is frozen."),
+    REPAIR_DISK_PATH("Repair the storage, or the paths to it from {2}; `multipath -ll` and `dmesg` show them. A node"
+            + " whose disk hangs is fenced once another has read that disk for a minute, unless that would end"
+            + " quorum."),
     OPEN_KERNEL_PORT("Run `quorate open-firewall` on each node, and open TCP port " + KernelLocking.PORT
             + " in any firewall between them."),
     RAISE_TOKEN("A longer silence gets {0} fenced. Look for a backup, a snapshot or a network fault at that time, or"

@@ -19,6 +19,7 @@ class KernelProblemsTest {
             well     | n1 pauses for DAEMONS n2, n2 pauses for RECOVERY         | ''
             well     | n2 has no module, unwanted                               | ''
             warning  | n2 has no module                                         | no-kernel-locks
+            warning  | n2 misses a journal                                      | unknown-journals
             warning  | n2 mounts for PORT n1                                    | mount-waits
             critical | n2 freezes for RECOVERY, alone                           | files-frozen
             critical | n1 freezes for DAEMONS n2, hung rgmanager, alone         | files-frozen services-unknown \
@@ -41,6 +42,7 @@ class KernelProblemsTest {
             n1 freezes for QUORUM        | quorum                             | cman_tool nodes
             n1 freezes for DAEMONS n3    | an answer from dlmd on n3          | hung disk on n3
             n1 freezes for RECOVERY      | the kernel's recovery              | dlm_tool dump
+            n1 freezes for DISK n2       | the disk, which hangs on n2        | paths to it from n2
             n1 mounts for PORT n2        | a connection to the kernel of n2   | TCP port 21065
             """)
     void namesTheWaitAndTheNextCommand(String facts, String wait, String remedy) {

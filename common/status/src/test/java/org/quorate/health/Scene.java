@@ -140,7 +140,8 @@ final class Scene {
                         verb.equals("mounts") || has("no mount point") ? "" : "/srv", !verb.equals("mounts"),
                         KernelStatus.Wait.valueOf(words.getFirst()), words.subList(1, words.size()),
                         1000L * id(node), !verb.equals("pauses"))));
-        return new KernelReport(has(node + " has no module") ? "no module dlm" : "", waiting.toList());
+        return new KernelReport(has(node + " has no module") ? "no module dlm" : "", waiting.toList(),
+                has(node + " misses a journal") ? List.of(new KernelStatus.Journals("files", 2, 3)) : List.of());
     }
 
     /** From words such as "5 s written and untimed". It needs 20 s. */

@@ -29,6 +29,7 @@ final class KernelControl implements LockManager {
     private final Recovery recovery;
     private final Lockspaces lockspaces;
     private final KernelLockspaces controller;
+    private final Removals removals;
     /** The number of retained lockspaces of the kernel. */
     private int retained;
 
@@ -38,10 +39,12 @@ final class KernelControl implements LockManager {
         this.recovery = recovery;
         this.lockspaces = lockspaces;
         controller = new KernelLockspaces(outbox.self(), this);
+        removals = new Removals(outbox, recovery);
     }
 
     /** Follows the epoch that the recovery has just installed. */
     void install(Moment now) {
+        removals.install();
         carryOut(controller.install(recovery.installed(), now));
     }
 
@@ -68,6 +71,7 @@ final class KernelControl implements LockManager {
                     outbox.send(to, new PeerMessage.Range(lockspace, message));
                 case KernelEffect.WakeAt(var when, var then) ->
                     outbox.add(new LockEffect.WakeAt(when, new LockEvent.Kernel(then)));
+                case KernelEffect.RemoveNode(var node, var why) -> removals.remove(List.of(node), _ -> why);
                 case KernelEffect.ForShell action -> outbox.add(new LockEffect.Kernel(action));
             }
         }

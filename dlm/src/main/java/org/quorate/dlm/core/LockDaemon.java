@@ -224,6 +224,8 @@ public final class LockDaemon {
             case PeerMessage.Here here -> recovery.heard(heard.from(), here);
             case PeerMessage.Report report -> recovery.heard(heard.from(), report);
             case PeerMessage.Ready() -> recovery.heardReady(heard.from());
+            // A lockspace of the kernel can run without quorum.
+            case PeerMessage.Range range -> act(heard.from(), range, now);
             case PeerMessage.Lookup _, PeerMessage.Master _, PeerMessage.Remove _, PeerMessage.Operate _,
                     PeerMessage.Answer _, PeerMessage.Blocking _, PeerMessage.NotMaster _, PeerMessage.Spaces _,
                     PeerMessage.Extension _ -> {

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.config.KernelLocking;
 import org.quorate.dlm.core.message.GroupMessage.Present;
@@ -16,7 +15,6 @@ import org.quorate.dlm.core.state.LockEffect;
 import org.quorate.dlm.core.state.LockEvent;
 import org.quorate.dlm.core.state.Outbox;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**
@@ -46,6 +44,7 @@ final class RollCall {
     private final LocalLocks localLocks;
     private final Pings pings;
     private final PeerConnections connections;
+    private final Removals removals;
     /** The nodes whose kernels do not answer this node's kernel. They count as missed, like a silent dlmd. */
     private final Supplier<List<NodeId>> unreachableKernels;
 
@@ -73,8 +72,6 @@ final class RollCall {
     private SortedMap<NodeId, Present> answers = new TreeMap<>();
     /** The answers in the round before, late ones included. */
     private SortedMap<NodeId, Present> earlier = new TreeMap<>();
-    /** What was said last in this epoch of a dlmd that nothing can be done about; once is enough. */
-    private String warned = "";
 
     RollCall(Outbox outbox, Recovery recovery, PendingRequests unanswered, LocalLocks localLocks, Duration length,
             Supplier<List<NodeId>> unreachableKernels) {
@@ -86,6 +83,7 @@ final class RollCall {
         this.length = length;
         pings = new Pings(outbox, recovery);
         connections = new PeerConnections();
+        removals = new Removals(outbox, recovery);
     }
 
     /** Later rounds have this length. So has the present one, if that makes it longer. */
@@ -102,7 +100,7 @@ final class RollCall {
         awaited = recovery.awaited();
         silent = new TreeSet<>();
         pings.clear();
-        warned = "";
+        removals.install();
         complained = false;
         round = 0;
         earlierComplete = false;
@@ -252,34 +250,18 @@ final class RollCall {
 
     private void judge() {
         var absent = Absentees.of(answers);
-        if (absent.nodes().isEmpty() || absent.nodes().contains(outbox.self())) {
-            return;
-        }
-        var epoch = recovery.installed();
-        var gone = epoch.members().stream().filter(member -> absent.nodes().contains(member.id())).toList();
-        int votes = epoch.votes() - gone.stream().mapToInt(member -> member.votes()).sum();
-        var names = gone.stream().map(member -> member.name()).toList();
-        var why = why(names, absent);
-        if (votes >= epoch.quorum()) {
-            names.forEach(name -> outbox.add(new LockEffect.Kill(name, why)));
-        } else if (!why.equals(warned)) {
-            warned = why;
-            outbox.add(new LockEffect.HeldUp(why + "; not killed, since the others would lose quorum: reboot "
-                    + text(names)));
+        if (!absent.nodes().isEmpty() && !absent.nodes().contains(outbox.self())) {
+            removals.remove(absent.nodes(), names -> why(names, absent));
         }
     }
 
-    private String why(List<NodeName> names, Absentees absent) {
+    private String why(String names, Absentees absent) {
         if (unreachableKernels.get().stream().anyMatch(absent.nodes()::contains)) {
-            return "GFS2 is frozen: the kernel of " + text(names) + " does not answer on TCP port "
+            return "GFS2 is frozen: the kernel of " + names + " does not answer on TCP port "
                     + KernelLocking.PORT + ", though heartbeats arrive";
         }
-        return "locking is blocked: dlmd of " + text(names) + " and its peers cannot reach each other, though"
+        return "locking is blocked: dlmd of " + names + " and its peers cannot reach each other, though"
                 + " heartbeats arrive; " + connections.faultTowards(absent.nodes()).map(LinkState::text)
                         .orElse("dlmd.log on these nodes says why");
-    }
-
-    private static String text(List<NodeName> names) {
-        return names.stream().map(NodeName::name).collect(Collectors.joining(", "));
     }
 }

@@ -70,6 +70,11 @@ final class ControllerContext {
         return takesPart() && agreements.isComplete();
     }
 
+    /** Whether the node of a mount has not restarted, and its controller is in the group of the epoch. */
+    boolean hasControllerOf(MountId mount) {
+        return mount.isIn(epoch) && epoch.groupMembers(KernelLocking.GROUP).contains(mount.node());
+    }
+
     /** Whether no node outside the epoch can still write. Within an epoch, this never becomes false again. */
     boolean mayChange() {
         return epoch.mayGrant() && locks.victims().isEmpty();

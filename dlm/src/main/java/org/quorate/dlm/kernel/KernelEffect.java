@@ -15,6 +15,9 @@ public sealed interface KernelEffect {
     /** An action that can block. Each is carried out after the one before has ended; a failure ends dlmd. */
     sealed interface Queued extends ForShell {}
 
+    /** Opens the kernel's port to the kernels at these addresses, and to nobody else. */
+    record FilterPort(List<String> addresses) implements Queued {}
+
     /** Gives the kernel the address of a node. */
     record AddPeer(NodeId node, String address) implements Queued {}
 
@@ -70,6 +73,12 @@ public sealed interface KernelEffect {
 
     /** Connects to the kernel's port of a node, and comes back as {@link KernelEvent.PortTested} in a few seconds. */
     record TestPort(long number, NodeId peer, String address) implements ForShell {}
+
+    /** Reads the disk of a file system, and comes back as {@link KernelEvent.DiskRead} unless that hangs. */
+    record ReadDisk(String lockspace, long mount) implements ForShell {}
+
+    /** Has another node taken out of the cluster and fenced. */
+    record RemoveNode(NodeId node, String why) implements KernelEffect {}
 
     /** Comes back at a moment. */
     record WakeAt(Moment when, KernelEvent then) implements KernelEffect {}

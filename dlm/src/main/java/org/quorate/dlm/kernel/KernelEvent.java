@@ -45,6 +45,17 @@ public sealed interface KernelEvent {
     /** It is time to look at the mounts that wait and the recoveries that are under way. */
     record LookDue() implements KernelEvent {}
 
+    /** It is time to read the disks. */
+    record DisksDue() implements KernelEvent {}
+
+    /**
+     * The result of {@link KernelEffect.ReadDisk}.
+     *
+     * @param succeeded false after an error, and for a lockspace without a file system
+     * @param journals  their number on the disk; 0 unless the mount had ended before the read
+     */
+    record DiskRead(String lockspace, long mount, boolean succeeded, int journals) implements KernelEvent {}
+
     /** A program asks for a POSIX lock. */
     record RangeAsked(RangeRequest request) implements KernelEvent {}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.dlm.kernel.KernelEffect.Verdict;
 import org.quorate.dlm.kernel.LocalLockspace.Stage;
 import org.quorate.dlm.range.RangeRequest;
@@ -16,6 +17,7 @@ import org.quorate.time.Moment;
 /** The controller of one node's kernel: mounts, unmounts and the other controllers' messages come in, orders go out. */
 public final class KernelLockspaces {
     private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration DISK_LOOK = Duration.ofSeconds(2);
 
     private final ControllerContext context;
     private final KernelPeers peers;
@@ -27,6 +29,8 @@ public final class KernelLockspaces {
     private long lastMount;
     /** Whether a LookDue timer is pending; there is at most one. */
     private boolean looking;
+    /** The same for a DisksDue timer. */
+    private boolean watchingDisks;
     /** Whether dlmd is about to end; never reset. */
     private boolean closing;
 
@@ -44,6 +48,7 @@ public final class KernelLockspaces {
         context.install(epoch);
         admissions.install();
         lockspaces.values().forEach(LocalLockspace::install);
+        peers.install();
         if (context.takesPart()) {
             context.say(new KernelMessage.Report(KernelMessage.Report.RULES,
                     lockspaces.values().stream().flatMap(local -> local.membership().stream()).toList()));
@@ -62,6 +67,11 @@ public final class KernelLockspaces {
             case KernelEvent.PortTested test -> admissions.tested(test);
             case KernelEvent.RecoveryRead read -> find(read.lockspace()).ifPresent(one -> one.recovery().read(read));
             case KernelEvent.LookDue() -> look();
+            case KernelEvent.DisksDue() -> {
+                watchingDisks = false;
+                members().forEach(local -> local.disk().look());
+            }
+            case KernelEvent.DiskRead read -> find(read.lockspace()).ifPresent(local -> judgeDisks(local, read));
             case KernelEvent.Closing() -> closing = true;
             // POSIX locks are many, and change nothing else.
             case KernelEvent.RangeAsked(var request) -> {
@@ -92,6 +102,10 @@ public final class KernelLockspaces {
         if (waits && !looking) {
             looking = true;
             context.add(new KernelEffect.WakeAt(now.plus(LOOK), new KernelEvent.LookDue()));
+        }
+        if (!watchingDisks && members().findAny().isPresent()) {
+            watchingDisks = true;
+            context.add(new KernelEffect.WakeAt(now.plus(DISK_LOOK), new KernelEvent.DisksDue()));
         }
         board.update(lockspaces.values());
         return context.drain();
@@ -141,6 +155,22 @@ public final class KernelLockspaces {
                         + LockspaceWait.of(local, context).line(context));
             }
         }
+    }
+
+    private Stream<LocalLockspace> members() {
+        return lockspaces.values().stream().filter(local -> local.stage() == Stage.MEMBER);
+    }
+
+    /** Of two nodes that each hang on another disk, the lower stays. */
+    private void judgeDisks(LocalLockspace local, KernelEvent.DiskRead read) {
+        var overdue = local.disk().read(read, local.agreement());
+        boolean healthy = members().noneMatch(one -> one.disk().hangs());
+        overdue.stream().filter(node -> healthy || context.self().compareTo(node) < 0).findFirst().ifPresent(node -> {
+            var names = context.namesOf(List.of(node, context.self()));
+            context.add(new KernelEffect.RemoveNode(node, "the disk of " + local.name() + " has hung on "
+                    + names.getFirst() + " for " + DiskWatch.LIMIT.toSeconds() + " s, while " + names.getLast()
+                    + " reads it"));
+        });
     }
 
     private void askRange(RangeRequest request) {

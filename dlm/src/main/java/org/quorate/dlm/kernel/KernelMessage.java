@@ -50,4 +50,10 @@ public sealed interface KernelMessage {
 
     /** The sender's lockspace is stopped for this change, and its kernel knows the addresses of all members. */
     record Stopped(String lockspace, int change) implements About {}
+
+    /** A read of the file system's disk has begun to hang on the sender, or has returned. */
+    record DiskHangs(String lockspace, boolean hangs) implements About {
+        /** The lowest release that knows this message. */
+        static final int FIRST_RELEASE = 7;
+    }
 }

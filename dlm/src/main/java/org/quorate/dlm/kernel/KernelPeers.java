@@ -25,11 +25,24 @@ final class KernelPeers {
     private final SortedMap<NodeId, MountId> known = new TreeMap<>();
     /** The known nodes that some epoch has lacked since the connections were last reset. */
     private final SortedSet<NodeId> missed = new TreeSet<>();
+    /** The addresses of all members so far. None is removed, because a partition may heal. */
+    private final SortedSet<String> admitted = new TreeSet<>();
     /** When the connections were last reset. */
     private Optional<Moment> reset = Optional.empty();
 
     KernelPeers(ControllerContext context) {
         this.context = context;
+    }
+
+    /**
+     * Opens the port to the members of a new epoch. None asks to join before this node's report, which follows. Each
+     * return of a node repeats that, because the administrator may have loaded older rules since.
+     */
+    void install() {
+        if (admitted.addAll(context.epoch().members().stream().flatMap(member -> member.addresses().stream().limit(1))
+                .toList()) || !context.epoch().joined().isEmpty()) {
+            context.add(new KernelEffect.FilterPort(List.copyOf(admitted)));
+        }
     }
 
     /** Follows a new epoch or a fencing. Every lockspace that lists an absent node has been stopped. */

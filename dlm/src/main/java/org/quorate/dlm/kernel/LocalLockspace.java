@@ -1,8 +1,10 @@
 package org.quorate.dlm.kernel;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.dlm.kernel.KernelEffect.Verdict;
@@ -42,12 +44,15 @@ final class LocalLockspace {
     private final ControllerContext context;
     private final KernelPeers peers;
     private final RecoveryWatch recovery;
+    private final DiskWatch disk;
     private final RangeLocks ranges;
     private Stage stage = Stage.WAITING;
     /** The members of the latest start; empty before the first. */
     private List<MountId> list = List.of();
     /** The nodes that were in an earlier list, and are not in {@link #list}. */
     private final SortedSet<NodeId> dropped = new TreeSet<>();
+    /** Those of {@link #list} and of all later changes for which it has stopped, unless they have unmounted since. */
+    private final Set<MountId> partners = new HashSet<>();
     /** Whether the latest order to the kernel was a start. */
     private boolean running;
     /** The latest change for which it has said that it is stopped. */
@@ -66,6 +71,7 @@ final class LocalLockspace {
         this.context = context;
         this.peers = peers;
         recovery = new RecoveryWatch(name, context);
+        disk = new DiskWatch(name, number, context);
         ranges = new RangeLocks(context.self(), RangeLocks.LIMIT);
         deadline = context.now().plus(MOUNT_LIMIT);
     }
@@ -73,6 +79,7 @@ final class LocalLockspace {
     /** Follows a new epoch, before the report. */
     void install() {
         stopRanges();
+        disk.install();
         switch (stage) {
             case WAITING, ENDED -> { /* it has no part in the lockspace */ }
             case HOLDING, CANDIDATE -> {
@@ -81,13 +88,8 @@ final class LocalLockspace {
                     context.locks().release(name);
                 }
             }
-            case MEMBER, LEAVING -> {
-                if (!context.epoch().mayGrant()) {
-                    stop("the cluster has no quorum");
-                }
-                list.stream().filter(member -> !member.isIn(context.epoch())).findFirst().ifPresent(member ->
-                        stop(context.namesOf(List.of(member.node())).getFirst() + " is gone"));
-            }
+            case MEMBER, LEAVING -> list.stream().filter(member -> !member.isIn(context.epoch())).findFirst()
+                    .ifPresent(member -> stop(context.namesOf(List.of(member.node())).getFirst() + " is gone"));
             case LEFT -> endUnmount();
         }
     }
@@ -107,18 +109,25 @@ final class LocalLockspace {
         if (isJoining()) {
             join(agreement);
         }
-        // While victims hold up the change, the others still need the locks that a running lockspace masters.
-        if (stage == Stage.LEAVING && (!running || context.mayChange())) {
+        partners.removeIf(partner -> context.hasControllerOf(partner) && !agreement.has(partner));
+        // While a change is held up, the others still need the locks that a running lockspace masters.
+        if (stage == Stage.LEAVING && (!running || mayChange())) {
             stop("it is being unmounted");
             stage = Stage.LEFT;
             context.say(new KernelMessage.Leave(name, mount()));
         }
         if (stage == Stage.MEMBER || stage == Stage.LEAVING) {
             follow(agreement);
+            disk.advance(agreement);
         }
-        if (stage == Stage.LEFT && !agreement.has(mount()) && !(agreement.isChanging() && context.mayChange())) {
+        if (stage == Stage.LEFT && !agreement.has(mount()) && !(agreement.isChanging() && mayChange())) {
             endUnmount();
         }
+    }
+
+    /** A change that neither adds a mount nor drops a failed one gives no lock away, so it needs no quorum. */
+    boolean mayChange() {
+        return context.mayChange() || !list.isEmpty() && partners.equals(Set.copyOf(agreement().members()));
     }
 
     private void join(LockspaceAgreement agreement) {
@@ -148,8 +157,9 @@ final class LocalLockspace {
         var term = new Term(context.epoch().number(), agreement.change());
         if (agreement.isChanging()) {
             stopRanges();
-            if (context.mayChange() && !stoppedFor.equals(Optional.of(term))) {
+            if (mayChange() && !stoppedFor.equals(Optional.of(term))) {
                 stoppedFor = Optional.of(term);
+                partners.addAll(agreement.members());
                 stop("its members change");
                 peers.introduce(agreement.members());
                 context.say(new KernelMessage.Stopped(name, agreement.change()));
@@ -187,6 +197,7 @@ final class LocalLockspace {
                 : "a start of " + name + " would replace a mount by a later one of the same node";
         dropped.addAll(nodes());
         list = members;
+        partners.retainAll(members);
         nodes().forEach(dropped::remove);
         running = true;
         peers.reconnect(members);
@@ -291,6 +302,10 @@ final class LocalLockspace {
 
     RecoveryWatch recovery() {
         return recovery;
+    }
+
+    DiskWatch disk() {
+        return disk;
     }
 
     RangeLocks ranges() {

@@ -24,6 +24,8 @@ final class LockspaceAgreement {
     private final SequencedMap<MountId, Map<Direction, Boolean>> candidates = new LinkedHashMap<>();
     /** The members that have not said that they are stopped; empty unless a change is under way. */
     private final SortedSet<NodeId> unstopped = new TreeSet<>();
+    /** The members whose disks hang. */
+    private final SortedSet<NodeId> hanging = new TreeSet<>();
     /** The number of the latest change, or 0 if the epoch has needed none. */
     private int change;
 
@@ -49,6 +51,7 @@ final class LockspaceAgreement {
             case KernelMessage.Leave(_, var mount) -> {
                 candidates.remove(mount);
                 if (members.remove(mount.node(), mount)) {
+                    hanging.remove(from);
                     beginChange();
                 }
             }
@@ -57,6 +60,8 @@ final class LockspaceAgreement {
                     unstopped.remove(from);
                 }
             }
+            case KernelMessage.DiskHangs(_, boolean hangs) when hangs -> hanging.add(from);
+            case KernelMessage.DiskHangs _ -> hanging.remove(from);
         }
         candidates().stream().filter(candidate -> unconfirmed(candidate).isEmpty()).findFirst().ifPresent(this::admit);
     }
@@ -84,6 +89,10 @@ final class LockspaceAgreement {
 
     List<NodeId> unstopped() {
         return List.copyOf(unstopped);
+    }
+
+    List<NodeId> hanging() {
+        return List.copyOf(hanging);
     }
 
     /** In the order of their nodes. */

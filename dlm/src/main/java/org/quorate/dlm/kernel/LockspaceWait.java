@@ -10,6 +10,10 @@ record LockspaceWait(Wait reason, List<NodeId> awaited) {
     static LockspaceWait of(LocalLockspace local, ControllerContext context) {
         var agreement = local.agreement();
         if (local.isRunning()) {
+            // A node that has the only mount is left to the time limits of its agents, so its services can move.
+            if (context.epoch().mayGrant() && local.nodes().size() > 1 && !agreement.hanging().isEmpty()) {
+                return new LockspaceWait(Wait.DISK, agreement.hanging());
+            }
             var recovery = local.recovery();
             return new LockspaceWait(recovery.isReplayOverdue() ? Wait.JOURNAL
                     : recovery.freezesFiles() ? Wait.RECOVERY : Wait.NONE, recovery.awaited().stream().toList());
@@ -17,7 +21,7 @@ record LockspaceWait(Wait reason, List<NodeId> awaited) {
         if (!context.epoch().mayGrant()) {
             return new LockspaceWait(Wait.QUORUM, List.of());
         }
-        if (!context.mayChange()) {
+        if (!local.mayChange()) {
             return new LockspaceWait(Wait.FENCING, List.copyOf(context.locks().victims()));
         }
         if (!context.isAgreed()) {
@@ -43,6 +47,7 @@ record LockspaceWait(Wait reason, List<NodeId> awaited) {
                     + "; open it in both directions";
             case RECOVERY -> "the kernel of " + nodes + " has not finished its recovery";
             case JOURNAL -> "GFS2 has not replayed a journal";
+            case DISK -> "the disk hangs on " + nodes;
         };
     }
 }

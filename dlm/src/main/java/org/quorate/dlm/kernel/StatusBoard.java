@@ -17,7 +17,8 @@ final class StatusBoard {
     }
 
     void update(Collection<LocalLockspace> lockspaces) {
-        var status = new KernelStatus("", lockspaces.stream().map(this::statusOf).toList());
+        var status = new KernelStatus("", lockspaces.stream().map(this::statusOf).toList(),
+                lockspaces.stream().flatMap(local -> local.disk().unknownJournals().stream()).toList());
         if (!published.equals(Optional.of(status))) {
             published = Optional.of(status);
             context.add(new KernelEffect.Publish(status));

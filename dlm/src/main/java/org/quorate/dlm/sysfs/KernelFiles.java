@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.quorate.config.KernelLocking;
 import org.quorate.dlm.kernel.KernelEffect;
 import org.quorate.dlm.kernel.KernelEvent;
@@ -25,11 +27,16 @@ public final class KernelFiles {
      * Only the lowest member ever gets the next one. The first bit is set once all members have answered.
      */
     private static final int DLM_RS_DONE = 0x40;
+    /** GFS2 panics after an error, and the default of many kernels is to stay dead then. */
+    private static final int PANIC_SECONDS = 10;
+    private static final Pattern JOURNALS_READ = Pattern.compile("(?m)^Journal Checked: +1$");
 
     private final Path configuration;
     private final Path cluster;
     private final Path lockspaces;
     private final Path fileSystems;
+    private final Path blockDevices;
+    private final Path panicTimeout;
 
     /** The files below a root directory. */
     public KernelFiles(Path root) {
@@ -37,6 +44,8 @@ public final class KernelFiles {
         cluster = configuration.resolve("cluster");
         lockspaces = root.resolve("sys/kernel/dlm");
         fileSystems = root.resolve("sys/fs/gfs2");
+        blockDevices = root.resolve("dev/block");
+        panicTimeout = root.resolve("proc/sys/kernel/panic");
     }
 
     /** Whether the module is loaded, and configfs is mounted. */
@@ -82,6 +91,11 @@ public final class KernelFiles {
         // TCP
         write(cluster.resolve("protocol"), 0);
         write(cluster.resolve("tcp_port"), KernelLocking.PORT);
+        // Each address that is added later inherits it.
+        write(cluster.resolve("mark"), PortFilter.MARK);
+        if (read(panicTimeout, 10) == 0) {
+            write(panicTimeout, PANIC_SECONDS);
+        }
         addPeer(self, address);
         write(peer(self).resolve("local"), 1);
     }
@@ -147,18 +161,39 @@ public final class KernelFiles {
                 read(control(order.lockspace(), "recover_nodeid"), 10));
     }
 
-    /** GFS2 has its state under CLUSTER:NAME. Other users of a lockspace have none, nor has a mount that fails. */
     private boolean awaitsReplay(String lockspace) {
         try {
-            for (var table : directoriesIn(fileSystems)) {
-                if (table.getFileName().toString().endsWith(":" + lockspace)) {
-                    return read(table.resolve("lock_module/block"), 10) != 0;
-                }
-            }
-            return false;
+            var table = fileSystem(lockspace);
+            return table.isPresent() && read(table.get().resolve("lock_module/block"), 10) != 0;
         } catch (IOException | UncheckedIOException | NumberFormatException gone) {
             return false;
         }
+    }
+
+    /** Blocks for as long as the disk hangs. It fails for a file system whose disk cannot be read. */
+    KernelEvent.DiskRead readDisk(KernelEffect.ReadDisk order) throws IOException {
+        var table = fileSystem(order.lockspace());
+        if (table.isEmpty()) {
+            return new KernelEvent.DiskRead(order.lockspace(), order.mount(), false, 0);
+        }
+        boolean mounted = hasReadJournals(table.get());
+        int journals = Gfs2Disk.journals(blockDevices.resolve(Files.readString(table.get().resolve("id")).strip()));
+        return new KernelEvent.DiskRead(order.lockspace(), order.mount(), true, mounted ? journals : 0);
+    }
+
+    /** Newer kernels refuse the file until the mount has ended. */
+    private static boolean hasReadJournals(Path table) {
+        try {
+            return JOURNALS_READ.matcher(Files.readString(table.resolve("status"))).find();
+        } catch (IOException mounting) {
+            return false;
+        }
+    }
+
+    /** GFS2 has its state under CLUSTER:NAME. Other users of a lockspace have none, nor has a mount that fails. */
+    private Optional<Path> fileSystem(String lockspace) throws IOException {
+        return directoriesIn(fileSystems).stream()
+                .filter(table -> table.getFileName().toString().endsWith(":" + lockspace)).findFirst();
     }
 
     private Path peer(NodeId node) {
@@ -200,7 +235,8 @@ public final class KernelFiles {
     }
 
     private static int read(Path file, int radix) throws IOException {
-        return Integer.parseInt(Files.readString(file).strip(), radix);
+        // A file of /proc/sys answers only its first read, which Files.readString makes for one byte.
+        return Integer.parseInt(Files.readAllLines(file).getFirst().strip(), radix);
     }
 
     private static void write(Path file, long number) throws IOException {

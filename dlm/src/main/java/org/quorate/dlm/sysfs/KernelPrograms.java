@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.quorate.config.KernelLocking;
 import org.quorate.system.ChildProcess;
@@ -27,6 +29,16 @@ final class KernelPrograms {
             throw new IOException("/sys/kernel/config/dlm is missing" + failure.map(why -> " (" + why + ")").orElse("")
                     + "; mount configfs on /sys/kernel/config");
         }
+    }
+
+    /** Loads the {@link PortFilter}, and returns why not if the program fails. */
+    static Optional<String> filterPort(List<InetAddress> nodes) throws InterruptedException {
+        return run("nft", PortFilter.rules(nodes));
+    }
+
+    /** Removes it. If that fails, it has hardly been loaded. */
+    static void removePortFilter() throws InterruptedException {
+        var _ = run("nft", PortFilter.REMOVAL);
     }
 
     /** Aborts the kernel's connections where it supports that, and returns why not if the program fails. */

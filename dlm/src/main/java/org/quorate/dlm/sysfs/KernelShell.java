@@ -1,10 +1,13 @@
 package org.quorate.dlm.sysfs;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,8 @@ public final class KernelShell implements AutoCloseable {
     /** The other members wait for these writes, so a kernel that blocks one for so long counts as failed. */
     private static final Duration WRITE_LIMIT = Duration.ofSeconds(60);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
+    /** Older kernels lose the messages of an aborted connection, which the merge of partitions needs. */
+    private static final Version LOWEST_KERNEL = Version.parse("5.14");
 
     private final KernelFiles files;
     private final KernelDevices devices;
@@ -32,6 +37,11 @@ public final class KernelShell implements AutoCloseable {
     private final ExecutorService writes = thread("kernel-writes");
     private final ExecutorService answers = thread("kernel-answers");
     private final ExecutorService listener = thread("kernel-events");
+    /** A thread for each read, since one disk may hang while another works. */
+    private final ExecutorService disks =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("kernel-disk").factory());
+    /** The lockspaces whose latest read has failed. */
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
     /** The rest of dlmd. Any thread may call these. */
     public interface Links {
@@ -62,6 +72,7 @@ public final class KernelShell implements AutoCloseable {
      */
     public static KernelShell open(Path root, String cluster, NodeId self, InetAddress address, Links links)
             throws IOException, InterruptedException {
+        requireKernel(System.getProperty("os.version"));
         var files = new KernelFiles(root);
         KernelPrograms.loadModule(files);
         if (KernelPrograms.otherControllerRuns()) {
@@ -79,6 +90,14 @@ public final class KernelShell implements AutoCloseable {
         return new KernelShell(files, devices, address, links);
     }
 
+    /** Fails for a release of Linux, as uname prints it, that is too old. */
+    static void requireKernel(String release) throws IOException {
+        if (Version.parse(release.replaceFirst("^(\\d+\\.\\d+).*", "$1")).compareTo(LOWEST_KERNEL) < 0) {
+            throw new IOException("Linux " + release + " loses the lock manager's messages when a partition heals;"
+                    + " boot Linux " + LOWEST_KERNEL + " or later");
+        }
+    }
+
     /** Begins to pass on the kernel's events. */
     public void listen() {
         Consumer<KernelEvent> events = links::post;
@@ -93,6 +112,7 @@ public final class KernelShell implements AutoCloseable {
             case KernelEffect.TestPort test -> Thread.ofPlatform().daemon().name("kernel-port-" + test.peer())
                     .start(() -> links.post(
                             new KernelEvent.PortTested(test.number(), test.peer(), connects(test.address()))));
+            case KernelEffect.ReadDisk order -> disks.execute(() -> links.post(readDisk(order)));
             case KernelEffect.Publish(var status) -> links.publish(status);
             case KernelEffect.Log(boolean warning, var line) -> (warning ? LOG.atWarn() : LOG.atInfo()).log(line);
             case KernelEffect.Abort(var why) -> links.abort(why);
@@ -112,6 +132,10 @@ public final class KernelShell implements AutoCloseable {
 
     private void write(KernelEffect.Queued effect) throws IOException, InterruptedException {
         switch (effect) {
+            case KernelEffect.FilterPort(var nodes) -> KernelPrograms.filterPort(nodes.stream()
+                    .map(InetAddress::ofLiteral).toList()).ifPresent(why -> LOG.warn(
+                            "cannot keep other programs from TCP port {}; install nftables: {}", KernelLocking.PORT,
+                            why));
             case KernelEffect.AddPeer(var node, var peer) -> files.addPeer(node, InetAddress.ofLiteral(peer));
             case KernelEffect.RemovePeer(var node) -> files.removePeer(node);
             case KernelEffect.Identify(var lockspace, int id) -> files.identify(lockspace, id);
@@ -124,6 +148,19 @@ public final class KernelShell implements AutoCloseable {
             case KernelEffect.ReadRecovery order -> links.post(files.readRecovery(order));
             case KernelEffect.Say(long epoch, var message) -> links.say(epoch, message);
             case KernelEffect.Confirm(var then) -> links.post(then);
+        }
+    }
+
+    private KernelEvent readDisk(KernelEffect.ReadDisk order) {
+        try {
+            var read = files.readDisk(order);
+            unreadable.remove(order.lockspace());
+            return read;
+        } catch (IOException | RuntimeException failed) {
+            if (unreadable.add(order.lockspace())) {
+                LOG.warn("cannot read the disk of {}: {}", order.lockspace(), failed.toString());
+            }
+            return new KernelEvent.DiskRead(order.lockspace(), order.mount(), false, 0);
         }
     }
 
@@ -162,6 +199,7 @@ public final class KernelShell implements AutoCloseable {
                 devices.close();
                 if (!files.hasLockspace()) {
                     files.clear();
+                    KernelPrograms.removePortFilter();
                 }
             }
         } catch (IOException failed) {

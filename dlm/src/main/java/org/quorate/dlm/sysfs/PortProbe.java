@@ -23,6 +23,7 @@ final class PortProbe {
     private static final int SOL_SOCKET = 1;
     private static final int SO_LINGER = 13;
     private static final int SO_SNDTIMEO = 21;
+    private static final int SO_MARK = 36;
     private static final int IPPROTO_TCP = 6;
     /** Without it, Linux delays the packet by 200 ms. Java's option of this name is set at another level. */
     private static final int TCP_QUICKACK = 12;
@@ -39,6 +40,8 @@ final class PortProbe {
         try (var arena = Arena.ofConfined()) {
             var source = arena.allocateFrom(JAVA_BYTE, SocketAddresses.of(from, 0));
             var target = arena.allocateFrom(JAVA_BYTE, SocketAddresses.of(to, port));
+            // Only an ordinary user is refused the mark.
+            var _ = set(socket, SOL_SOCKET, SO_MARK, arena.allocateFrom(JAVA_INT, PortFilter.MARK));
             return set(socket, IPPROTO_TCP, TCP_QUICKACK, arena.allocateFrom(JAVA_INT, 0))
                     && set(socket, SOL_SOCKET, SO_LINGER, arena.allocateFrom(JAVA_INT, 1, 0))
                     && set(socket, SOL_SOCKET, SO_SNDTIMEO, arena.allocateFrom(JAVA_LONG, LIMIT_SECONDS, 0))

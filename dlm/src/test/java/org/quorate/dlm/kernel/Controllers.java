@@ -41,6 +41,9 @@ final class Controllers {
         boolean portOpen = true;
         RecoveryStage recovery = RecoveryStage.DONE;
         int kernelAwaits;
+        List<String> admitted = List.of();
+        boolean diskFails;
+        int journals = 2;
         KernelStatus status;
         final KernelLockspaces controller;
 
@@ -48,6 +51,8 @@ final class Controllers {
         private final long incarnation = time.now().nanos() + epochs;
         private final SortedSet<NodeId> victims = new TreeSet<>();
         private Epoch epoch = Epoch.NONE;
+        /** The lockspaces whose disks hang, with the reads that wait. */
+        private final Map<String, List<KernelEffect>> hanging = new TreeMap<>();
 
         Node(int number) {
             id = new NodeId(number);
@@ -84,6 +89,15 @@ final class Controllers {
             return cmandConfirms && !retained.isEmpty();
         }
 
+        void hangDisk(String lockspace) {
+            hanging.put(lockspace, new ArrayList<>());
+        }
+
+        void mendDisk(String lockspace) {
+            hanging.remove(lockspace).forEach(this::carryOut);
+            settle();
+        }
+
         private void step(Function<Moment, List<KernelEffect>> call) {
             pending.add(() -> call.apply(time.now()).forEach(this::carryOut));
         }
@@ -101,6 +115,11 @@ final class Controllers {
                     tell(new KernelEvent.RecoveryRead(name, start, recovery, kernelAwaits));
                 case KernelEffect.TestPort(long number, var peer, _) ->
                     tell(new KernelEvent.PortTested(number, peer, node(peer.number()).portOpen));
+                case KernelEffect.ReadDisk(var name, _) when hanging.containsKey(name) -> hanging.get(name).add(effect);
+                case KernelEffect.ReadDisk(var name, long mount) ->
+                    tell(new KernelEvent.DiskRead(name, mount, !diskFails, journals));
+                case KernelEffect.RemoveNode(var node, _) -> note("expels " + node);
+                case KernelEffect.FilterPort(var addresses) -> admitted = addresses;
                 case KernelEffect.WakeAt(var when, var then) -> time.at(when, () -> {
                     tell(then);
                     settle();

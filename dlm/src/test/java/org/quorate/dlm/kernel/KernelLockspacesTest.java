@@ -237,15 +237,47 @@ class KernelLockspacesTest {
     }
 
     @Test
-    void anUnmountBesideAVictimFreezesNobody() {
+    void anUnmountBesideAVictimWithoutAMountWaitsForNoFencing() {
         givenMounts(1, 2);
         cluster.install(List.of(1, 2), List.of(3));
 
         unmount(2);
-        assertThat(cluster.takeWrites()).isEmpty();
 
-        cluster.fenced(1, 2);
-        assertThat(cluster.takeWrites()).endsWith("2 answers DONE");
+        assertThat(cluster.takeWrites()).contains("1 starts [1] without [2]").endsWith("2 answers DONE");
+    }
+
+    @Test
+    void anUnmountBesideAFailedMemberStartsNobodyWithoutIt() {
+        givenMounts(1, 2, 3);
+        cluster.install(List.of(1, 2), List.of(3));
+
+        unmount(2);
+        cluster.pass(600);
+
+        assertThat(cluster.takeWrites()).noneMatch(write -> write.contains("starts"));
+    }
+
+    @Test
+    void theOnlyMemberRunsAndUnmountsWithoutQuorum() {
+        givenMounts(1);
+
+        cluster.install(List.of(1), List.of());
+        assertThat(status(1).isFrozen()).isFalse();
+        unmount(1);
+
+        assertThat(cluster.takeWrites()).containsExactly("1 stops", "1 forgets", "1 answers DONE");
+    }
+
+    @Test
+    void thePortOpensToEachNodeThatHasBeenAMember() {
+        cluster.reboot(1);
+        cluster.install(List.of(1), List.of());
+        assertThat(cluster.node(1).admitted).containsExactly("10.0.0.1");
+
+        cluster.install(List.of(1, 2), List.of());
+        cluster.install(List.of(1, 3), List.of());
+
+        assertThat(cluster.node(1).admitted).containsExactly("10.0.0.1", "10.0.0.2", "10.0.0.3");
     }
 
     @Test

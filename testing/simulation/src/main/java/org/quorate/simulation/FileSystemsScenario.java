@@ -33,7 +33,8 @@ final class FileSystemsScenario {
 
     static Simulation of(long seed) {
         var chance = Chance.of(seed ^ 0x6f52);
-        return on(chance.oneOf(BASES).apply(seed), chance).faults(List.of(KernelFaults.blockedPorts()));
+        return on(chance.oneOf(BASES).apply(seed), chance)
+                .faults(List.of(KernelFaults.blockedPorts(), KernelFaults.hangingDisks()));
     }
 
     /** Adds the kernels and their users to a simulation. */

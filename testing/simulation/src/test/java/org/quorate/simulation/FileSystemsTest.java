@@ -2,9 +2,13 @@ package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.protocol.cman.NodeId;
 import org.quorate.simulation.daemon.Site;
 import org.quorate.simulation.kernel.Kernels;
@@ -131,5 +135,49 @@ class FileSystemsTest {
 
             awaitUsable(script, 1, 1, 2);
         }, 1, 2, 3);
+    }
+
+    @Test
+    void aNodeWhoseDiskHangsIsFencedAndComesBack() {
+        play(Script.cluster(CONF), script -> {
+            kernel(script, 1).disk().cut();
+
+            script.await("node 1 is fenced", 90, () -> script.node(1).machine().boots() > 1);
+
+            awaitUsable(script, 10, 2, 3);
+            assertThat(List.of(2, 3)).allMatch(node -> script.node(node).machine().boots() == 1);
+        }, 1, 2, 3);
+    }
+
+    @Test
+    void nobodyIsFencedForADiskThatHangsEverywhere() {
+        play(Script.cluster(CONF), script -> {
+            IntStream.of(1, 2, 3).forEach(node -> kernel(script, node).disk().cut());
+            script.runFor(300);
+
+            for (int node = 1; node <= 3; node++) {
+                kernel(script, node).disk().mend();
+                script.runFor(25);
+            }
+            script.runFor(90);
+
+            assertThat(script.site().nodes()).allMatch(node -> node.machine().boots() == 1);
+        }, 1, 2, 3);
+    }
+
+    @ParameterizedTest(name = "five nodes, {0} s apart")
+    @ValueSource(ints = {0, 1, 20})
+    void allNodesUnmountInAShutdownThatLosesQuorum(int seconds) {
+        play(Script.cluster(Simulation.text("five-nodes.conf")), script -> {
+            var kernels = IntStream.rangeClosed(1, 5).mapToObj(node -> kernel(script, node)).toList();
+
+            for (var node : script.site().nodes()) {
+                node.shutDown(Duration.ofSeconds(60));
+                script.runFor(seconds);
+            }
+
+            script.await("all have unmounted", 50, () -> kernels.stream().noneMatch(SimulatedKernel::hasLockspace));
+            assertThat(script.site().nodes()).allMatch(node -> node.machine().boots() == 1);
+        }, 1, 2, 3, 4, 5);
     }
 }

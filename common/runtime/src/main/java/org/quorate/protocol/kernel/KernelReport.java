@@ -5,14 +5,21 @@ import java.util.List;
 /**
  * The part of a node's {@link KernelStatus} that is not in order, in a form that other nodes can read.
  *
- * @param trouble why its controller is not running, with the remedy; empty while it runs
+ * @param trouble  why its controller is not running, with the remedy; empty while it runs
+ * @param journals of the file systems that have got journals since its mount
  */
-public record KernelReport(String trouble, List<Waiting> waiting) {
+public record KernelReport(String trouble, List<Waiting> waiting, List<KernelStatus.Journals> journals) {
     /** A node where nothing waits, or which does not use the kernel's lock manager. */
     public static final KernelReport NONE = new KernelReport("", List.of());
 
+    /** The report of a node that knows all journals. */
+    public KernelReport(String trouble, List<Waiting> waiting) {
+        this(trouble, waiting, List.of());
+    }
+
     public KernelReport {
         waiting = List.copyOf(waiting);
+        journals = journals == null ? List.of() : List.copyOf(journals);
     }
 
     /**

@@ -9,12 +9,22 @@ import java.util.zip.CRC32;
  *
  * @param trouble    why the controller is not running, with the remedy; empty while it runs
  * @param lockspaces by name
+ * @param journals   of the file systems that have got journals since this node's mount
  */
-public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
+public record KernelStatus(String trouble, List<Lockspace> lockspaces, List<Journals> journals) {
+    /** The status of a node that knows all journals. */
+    public KernelStatus(String trouble, List<Lockspace> lockspaces) {
+        this(trouble, lockspaces, List.of());
+    }
+
     public KernelStatus {
         trouble = trouble == null ? "" : trouble;
         lockspaces = lockspaces == null ? List.of() : List.copyOf(lockspaces);
+        journals = List.copyOf(journals);
     }
+
+    /** The numbers of a GFS2's journals at this node's mount and now. The node cannot replay the later ones. */
+    public record Journals(String lockspace, int known, int present) {}
 
     /** The number by which all kernels know a lockspace, as dlm_controld computes it. The kernel takes 0 for none. */
     public static int idOf(String lockspace) {
@@ -41,7 +51,9 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
         /** The kernels rebuild their locks, or GFS2 replays a journal. */
         RECOVERY,
         /** That replay is overdue, and may never end. */
-        JOURNAL;
+        JOURNAL,
+        /** The disk hangs on members, which so cannot give up their locks. */
+        DISK;
 
         /** The words that follow "waits for", such as "the fencing of node3". */
         public String inWords(List<String> awaited) {
@@ -54,6 +66,7 @@ public record KernelStatus(String trouble, List<Lockspace> lockspaces) {
                 case PORT -> "a connection to the kernel of " + nodes;
                 case RECOVERY -> "the kernel's recovery" + (awaited.isEmpty() ? "" : " on " + nodes);
                 case JOURNAL -> "the replay of a journal, which is overdue";
+                case DISK -> "the disk, which hangs on " + nodes;
             };
         }
     }

@@ -24,6 +24,7 @@ import org.quorate.system.Paths;
  * writer PID START
  * trouble TEXT
  * lockspace NAME ROLE WAIT SINCE MEMBER,... AWAITED,...
+ * journals NAME KNOWN PRESENT
  * </pre>
  *
  * <p>START is the start time in the writer's {@code /proc/PID/stat}. The line {@code trouble} is absent while the
@@ -34,6 +35,7 @@ public final class KernelStatusFile {
     private static final String WRITER = "writer ";
     private static final String TROUBLE = "trouble ";
     private static final String LOCKSPACE = "lockspace ";
+    private static final String JOURNALS = "journals ";
     /** Among the fields of {@code /proc/PID/stat} that follow the name, of which the first is the state. */
     private static final int START_FIELD = 19;
 
@@ -51,6 +53,8 @@ public final class KernelStatusFile {
             text.append(TROUBLE).append(status.trouble().replaceAll("\\R", " ")).append('\n');
         }
         status.lockspaces().forEach(lockspace -> text.append(line(lockspace)).append('\n'));
+        status.journals().forEach(one -> text.append(JOURNALS).append(URLEncoder.encode(one.lockspace(), UTF_8))
+                .append(' ').append(one.known()).append(' ').append(one.present()).append('\n'));
         AtomicFile.write(file(paths), text.toString().getBytes(UTF_8), 0644);
     }
 
@@ -66,7 +70,8 @@ public final class KernelStatusFile {
                 return Optional.empty();
             }
             return Optional.of(new KernelStatus(values(lines, TROUBLE).findFirst().orElse(""),
-                    values(lines, LOCKSPACE).map(KernelStatusFile::lockspace).toList()));
+                    values(lines, LOCKSPACE).map(KernelStatusFile::lockspace).toList(),
+                    values(lines, JOURNALS).map(KernelStatusFile::journals).toList()));
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException unusable) {
             return Optional.empty();
         }
@@ -100,6 +105,12 @@ public final class KernelStatusFile {
         var words = line.split(" ", -1);
         return new KernelStatus.Lockspace(URLDecoder.decode(words[0], UTF_8), KernelStatus.Role.valueOf(words[1]),
                 names(words[4]), KernelStatus.Wait.valueOf(words[2]), names(words[5]), Long.parseLong(words[3]));
+    }
+
+    private static KernelStatus.Journals journals(String line) {
+        var words = line.split(" ", -1);
+        return new KernelStatus.Journals(URLDecoder.decode(words[0], UTF_8), Integer.parseInt(words[1]),
+                Integer.parseInt(words[2]));
     }
 
     private static String joined(List<String> names) {

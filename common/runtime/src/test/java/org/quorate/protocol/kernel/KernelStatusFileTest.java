@@ -19,7 +19,8 @@ import org.quorate.system.Paths;
 class KernelStatusFileTest {
     private static final KernelStatus STATUS = new KernelStatus("no module dlm; install it", List.of(
             new Lockspace("a b,\n%数", Role.JOINING, List.of(), Wait.PORT, List.of("n,2"), -5),
-            new Lockspace("files", Role.MEMBER, List.of("n1", "n2"), Wait.NONE, List.of(), 7)));
+            new Lockspace("files", Role.MEMBER, List.of("n1", "n2"), Wait.NONE, List.of(), 7)),
+            List.of(new KernelStatus.Journals("a b", 2, 3)));
 
     private Paths paths;
 

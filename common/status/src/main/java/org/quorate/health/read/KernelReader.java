@@ -31,7 +31,7 @@ public record KernelReader(Paths paths) {
                     long sinceMs = (nowMs - waited.toMillis()) / 1000 * 1000;
                     return new KernelReport.Waiting(one.name(), mountPoint(one.name()).orElse(""), one.isFrozen(),
                             one.waits(), one.awaited(), sinceMs, waited.compareTo(ORDINARY_CHANGE) >= 0);
-                }).toList());
+                }).toList(), status.journals());
     }
 
     /** Where the file system of a lockspace is mounted. GFS2 has its device number in sysfs, under CLUSTER:NAME. */

@@ -209,6 +209,10 @@ final class Dlmd {
                     GROUP, epoch, 0, node.site().pack(message)));
             case LockEffect.Kill kill -> {
                 node.say("dlmd", kill.line());
+                assert !kill.why().startsWith("the disk") || node.site().nodes().stream()
+                        .filter(other -> other.machine().name().equals(kill.node()))
+                        .flatMap(one -> one.kernel().stream())
+                        .allMatch(kernel -> kernel.disk().deservesBlame()) : "a healthy node is blamed: " + kill.why();
                 cman.tell(new CmanRequest.Kill(kill.node().name(), kill.why()));
             }
             case LockEffect.HeldUp heldUp -> node.say("dlmd", heldUp.line());

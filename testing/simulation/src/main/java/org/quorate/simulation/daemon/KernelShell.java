@@ -63,6 +63,8 @@ final class KernelShell {
                         () -> post(new KernelEvent.PortTested(number, peer, open)));
             }
             case KernelEffect.AnswerRange(var answer) -> kernel.answer(answer);
+            case KernelEffect.ReadDisk(var name, long mount) -> kernel.disk().read(() -> process.at(
+                    node.now().plus(USUAL_WRITE), () -> post(new KernelEvent.DiskRead(name, mount, true, 0))));
             case KernelEffect.Publish _ -> { }
             case KernelEffect.Log(_, var line) -> node.say("dlmd", line);
             case KernelEffect.Abort(var why) -> throw new AssertionError("no simulated file system withdraws: " + why);

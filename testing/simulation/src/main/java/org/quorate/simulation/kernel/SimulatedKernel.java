@@ -22,6 +22,7 @@ public final class SimulatedKernel {
     private final Kernels all;
     private final SimulatedProcess process;
     private final Chance chance;
+    private final DiskPath disk;
     /** By name, the mounts that have a lockspace. */
     private final SortedMap<String, KernelMount> mounts = new TreeMap<>();
     /** By node, the serial number of its address. */
@@ -36,6 +37,7 @@ public final class SimulatedKernel {
         this.all = all;
         this.process = process;
         this.chance = chance;
+        disk = new DiskPath(all.world().time()::now);
     }
 
     /** A dlmd takes control, and fails the mounts that an earlier one has left unanswered. */
@@ -105,7 +107,8 @@ public final class SimulatedKernel {
             }
             case KernelEffect.ReadRecovery(var name, long start) -> controller.orElseThrow()
                     .accept(recoveryOf(existing(name), start));
-            case KernelEffect.ResetConnections(), KernelEffect.Say _, KernelEffect.Confirm _ -> { }
+            case KernelEffect.FilterPort _, KernelEffect.ResetConnections(), KernelEffect.Say _,
+                    KernelEffect.Confirm _ -> { }
         }
     }
 
@@ -207,6 +210,10 @@ public final class SimulatedKernel {
     /** Whether programs can use all files of a file system. */
     public boolean isUsable(String name) {
         return mounts.containsKey(name) && mounts.get(name).mayWrite() && mounts.get(name).recovered;
+    }
+
+    public DiskPath disk() {
+        return disk;
     }
 
     public int stops() {

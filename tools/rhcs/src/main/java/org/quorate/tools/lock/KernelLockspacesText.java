@@ -70,7 +70,7 @@ public record KernelLockspacesText(Epoch epoch, List<CmanReply.Node> nodes, bool
     }
 
     private static boolean isStopped(KernelStatus.Lockspace space) {
-        return !List.of(Wait.NONE, Wait.RECOVERY, Wait.JOURNAL).contains(space.waits());
+        return !List.of(Wait.NONE, Wait.RECOVERY, Wait.JOURNAL, Wait.DISK).contains(space.waits());
     }
 
     private String change(List<Integer> members) {
@@ -82,7 +82,7 @@ public record KernelLockspacesText(Epoch epoch, List<CmanReply.Node> nodes, bool
             case FENCING -> "wait_messages 0 wait_condition 1 fencing";
             case QUORUM -> "wait_messages 0 wait_condition 2 quorum";
             case DAEMONS -> "wait_messages 1 wait_condition 0 ";
-            case PORT, RECOVERY, JOURNAL, NONE -> "wait_messages 0 wait_condition 0 ";
+            case PORT, RECOVERY, JOURNAL, DISK, NONE -> "wait_messages 0 wait_condition 0 ";
         };
     }
 
