@@ -27,6 +27,7 @@ import org.quorate.protocol.rgmanager.RgProtocol;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
+import org.quorate.rgmanager.agent.EmergencyTimer;
 import org.quorate.rgmanager.agent.EssentialsGuard;
 import org.quorate.rgmanager.agent.Freezes;
 import org.quorate.rgmanager.check.NodeChecks;
@@ -105,6 +106,7 @@ public final class Rgmanager {
                     new EventRecorder(context.paths()), PeakReports.open(context.paths(), "rgmanager"),
                     new WalkProcesses(context.paths())::take));
             var locks = locks();
+            Rebooter.forgetPowerOff(context.paths());
             var active = new ActiveMark(context.paths());
             boolean cleanAll = active.set(left) && !options.noInit();
             var fenced = new FencedLink(context.paths());
@@ -117,7 +119,7 @@ public final class Rgmanager {
                     Freezes.of(context.paths()), Optional.of(members));
             var processes = new MainProcesses(context.paths().runFolder().resolve(PROCESSES), members::oldest,
                     this::tell);
-            var health = new HealthChecks(Freezes.of(context.paths()), processes::of, this::tell);
+            var health = new HealthChecks(Freezes.of(context.paths()).forChecks(), processes::of, this::tell);
             var scripts = new EventScripts(context.paths().agentFolder(), context.paths().runFolder());
             var notifier = new Notifier(context.paths().root());
             links = Optional.of(new LinkWatch(self, cman.group().client(), notifier));
@@ -131,6 +133,7 @@ public final class Rgmanager {
             disks.write(Map.of());
             loop.get().start(new ServicesLoop.Links(cman, locks, agents, processes, health, proofs, scripts, notifier,
                     file, attributes, this::withCommands, active, readiness.get(), source, fenced, machine(options),
+                    new EmergencyTimer(Freezes.of(context.paths())),
                     new DumpFile(context.paths().stateFolder().resolve(DUMP)), disks, walks, this::ended));
             var stored = attributes.read();
             tell(new ServicesEvent.AttributesRead(stored));

@@ -27,6 +27,7 @@ import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
 import org.quorate.rgmanager.agent.AgentRuns;
 import org.quorate.rgmanager.agent.DiskList;
+import org.quorate.rgmanager.agent.EmergencyTimer;
 import org.quorate.rgmanager.check.ReadinessTests;
 import org.quorate.rgmanager.core.Services;
 import org.quorate.rgmanager.core.agreement.GroupMessage;
@@ -109,7 +110,8 @@ final class ServicesLoop implements Closeable {
             ServiceProofs proofs, EventScripts scripts,
             Notifier notifier, RunningFile file, AttributeFile attributes, UnaryOperator<RunAgent> commands,
             ActiveMark active, ReadinessTests readiness, ConfigurationSource documents, FencedLink fenced,
-            Rebooter node, DumpFile dump, DiskList disks, DriverStarter walks, BiConsumer<Boolean, String> onEnd) {}
+            Rebooter node, EmergencyTimer emergency, DumpFile dump, DiskList disks, DriverStarter walks,
+            BiConsumer<Boolean, String> onEnd) {}
 
     ServicesLoop(int self, ServiceConfiguration configuration, PredictorProcess predictor, EventRecorder recorder,
             PeakReports peaks, TurnRelay.Script script) {
@@ -242,6 +244,8 @@ final class ServicesLoop implements Closeable {
             case ServicesEffect.AnswerResources(long client, var all) -> localRequests.answer(client, all);
             case ServicesEffect.RecordEvent(var event) -> recorder.record(event);
             case ServicesEffect.Publish(var record) -> localRequests.publish(record);
+            case ServicesEffect.WakeAt(var when, ServicesEvent.StopLate late) ->
+                    links.emergency().after(Clock.MONOTONIC.now().until(when), () -> tell(late));
             case ServicesEffect.WakeAt(var when, var event) -> loop.wakeAt(when, event);
             case ServicesEffect.Say _ -> { /* it is logged */ }
             case ServicesEffect.RunScript run -> links.scripts().start(run, new EventScripts.Listener() {

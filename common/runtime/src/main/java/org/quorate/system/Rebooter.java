@@ -19,6 +19,10 @@ public record Rebooter(boolean mayReboot) {
     private static final Path TRIGGER = Path.of("/proc/sysrq-trigger");
     /** For kernels without SysRq, and containers. It does not sync, because a disk may hang. */
     private static final List<String> COMMAND = List.of("/sbin/reboot", "-fn");
+    /** The scripts that stop a node make this file if the machine is being switched off. */
+    private static final String POWERING_OFF = "run/cluster/powering-off";
+    /** A power-off shuts the devices down first, which can hang on a dead disk. */
+    private static final Duration POWER_OFF_LIMIT = Duration.ofSeconds(10);
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
 
     /** One that reboots only if that is wanted, and only an installed system: never from below another root. */
@@ -27,9 +31,14 @@ public record Rebooter(boolean mayReboot) {
                 && "root".equals(System.getProperty("user.name")));
     }
 
-    /** Starts the machine anew, at once. */
+    /** For a node that starts again, because its power-off was cancelled. */
+    public static void forgetPowerOff(Paths paths) throws IOException {
+        Files.deleteIfExists(paths.at(POWERING_OFF));
+    }
+
+    /** Starts the machine anew, at once. A machine that is being switched off stays off. */
     public void reboot(String why) {
-        restart(why, List.of("s", "b"));
+        restart(why, Files.exists(Path.of("/", POWERING_OFF)) ? List.of("s", "o", "b") : List.of("s", "b"));
     }
 
     /** The same without a sync, for a node whose cached blocks must not reach a shared disk. */
@@ -45,8 +54,11 @@ public record Rebooter(boolean mayReboot) {
         try {
             for (var key : keys) {
                 Files.writeString(TRIGGER, key);
+                if (key.equals("o")) {
+                    Thread.sleep(POWER_OFF_LIMIT);
+                }
             }
-        } catch (IOException refused) {
+        } catch (IOException | InterruptedException refused) {
             LOG.warn("cannot write to {}; running {}", TRIGGER, String.join(" ", COMMAND));
             runCommand();
         }

@@ -216,16 +216,21 @@ public final class AgentRuns implements AutoCloseable {
 
     /** An agent may have time limits of its own, such as for the answer of a server that hangs on frozen files. */
     private OptionalInt runDespiteFreezes(RunAgent run, AgentOutput said) throws IOException, InterruptedException {
-        for (int excuses = run.isProbe() ? 0 : Freezes.MOST_EXCUSES;; excuses--) {
+        var excusing = freezesFor(run);
+        for (int excuses = Freezes.MOST_EXCUSES;; excuses--) {
             long began = System.nanoTime();
             var exit = runUnlessStarved(run, said);
-            if (excuses == 0 || !isRepeatableFailure(run, exit) || !freezes.anySince(began)) {
+            if (excuses == 0 || !isRepeatableFailure(run, exit) || !excusing.anySince(began)) {
                 return exit;
             }
             LOG.info("{}:{} {} has failed while GFS2 or shared LVM was frozen; it is repeated after the thaw",
                     run.type(), run.name(), run.operation());
-            freezes.awaitThaw();
+            excusing.awaitThaw();
         }
+    }
+
+    private Freezes freezesFor(RunAgent run) {
+        return run.isProbe() ? Freezes.NONE : ActionRule.hasDepths(run.operation()) ? freezes.forChecks() : freezes;
     }
 
     /** A check or a stop can safely be repeated. */
@@ -255,7 +260,7 @@ public final class AgentRuns implements AutoCloseable {
     /** The exit code, as far as it can be believed; empty if the limit passed. */
     private OptionalInt runDespiteSurvivors(RunAgent run, AgentOutput said)
             throws IOException, InterruptedException {
-        var limit = new TimeLimit(run.timeout(), run.isProbe() ? Freezes.NONE : freezes);
+        var limit = new TimeLimit(run.timeout(), freezesFor(run));
         if (!survivors.awaitRoomFor(run, limit, said::note)) {
             return OptionalInt.empty();
         }

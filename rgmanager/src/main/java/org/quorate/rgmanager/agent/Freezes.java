@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.quorate.protocol.kernel.KernelStatus;
 import org.quorate.protocol.kernel.KernelStatusFile;
@@ -23,10 +24,28 @@ public record Freezes(Supplier<Optional<KernelStatus>> status) {
     /** Each mount on another node is a short freeze, so one that is retried for ever must not excuse a call as long. */
     static final int MOST_EXCUSES = 3;
 
+    /** A disk that hangs on some nodes only has had them fenced by then. One that hangs on all may never return. */
+    private static final Duration LONGEST_DISK_EXCUSE = Duration.ofMinutes(3);
     private static final Duration POLL = Duration.ofMillis(200);
 
     public static Freezes of(Paths paths) {
         return new Freezes(() -> KernelStatusFile.read(paths));
+    }
+
+    /** These without the waits for quorum, which may never end. */
+    Freezes withQuorum() {
+        return without(one -> one.waits() == KernelStatus.Wait.QUORUM);
+    }
+
+    /** Those that excuse a check. During a long hang of the disk, the services that do not use it must be recovered. */
+    public Freezes forChecks() {
+        return without(one -> one.waits() == KernelStatus.Wait.DISK
+                && System.nanoTime() - one.sinceNanos() > LONGEST_DISK_EXCUSE.toNanos());
+    }
+
+    private Freezes without(Predicate<KernelStatus.Lockspace> ignored) {
+        return new Freezes(() -> Optional.of(new KernelStatus("",
+                lockspaces().stream().filter(ignored.negate()).toList())));
     }
 
     /** Whether files are frozen, or have been after this moment of {@link System#nanoTime}. */

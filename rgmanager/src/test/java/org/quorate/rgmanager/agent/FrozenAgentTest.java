@@ -159,6 +159,20 @@ class FrozenAgentTest {
         await().atMost(Duration.ofSeconds(30)).until(() -> looks.get() >= count);
     }
 
+    @Test
+    void aLongHangOfTheDiskExcusesStopsButNoChecks() throws Exception {
+        long since = System.nanoTime() - Duration.ofMinutes(4).toNanos();
+        dlmd = () -> Optional.of(new KernelStatus("",
+                List.of(new KernelStatus.Lockspace("files", Role.MEMBER, List.of(), Wait.DISK, List.of(), since))));
+
+        assertThat(end(start("exit 7", call("status", Duration.ofMinutes(1)))).exitCode()).isEqualTo(7);
+
+        var stop = start(HANG, call("stop", LIMIT));
+        awaitLooks(looks.get() + 10);
+        Files.createFile(folder.resolve("thawed"));
+        assertThat(end(stop).exitCode()).isZero();
+    }
+
     private static RunAgent call(String operation, Duration limit) {
         return new RunAgent("service:web/test:a", "test.sh", "test", "a", operation, List.of(), 0, Map.of(), limit);
     }

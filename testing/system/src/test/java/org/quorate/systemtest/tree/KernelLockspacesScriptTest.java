@@ -109,30 +109,31 @@ class KernelLockspacesScriptTest {
                 """.formatted(script))).containsOnlyOnce("paused services would lose GFS2");
     }
 
-    @ParameterizedTest(name = "{0}")
-    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-        <dlm timewarn="600"/>                             | ~~
-        <clusterfs name="a" fstype="ocfs2"/>              | dump
-        <clusterfs ref="a"/>                              | dump
-        <dlm kernel="0"/>                                 | dump
-        <dlm timewarn="600" kernel="1"/>                  | dump sleep
-        <clusterfs name="a"/>                             | dump sleep
-        """)
-    void startWaitsForDlmdOnlyIfTheClusterWantsTheKernelsLocks(String element, String called) throws Exception {
-        String said = run("""
-                echo '%s' > etc/cluster/cluster.conf
+    @Test
+    void startRepeatsOnlyTheComplaintOfTheRunningDlmd() throws Exception {
+        assertThat(run("""
                 program dlmd 'echo $$ > run/cluster/dlmd.pid; /bin/sleep 600; exit'
                 "$PWD/usr/sbin/dlmd" &
                 await test -s run/cluster/dlmd.pid
-                echo 'writer 99999 1' > run/cluster/dlmd.kernel
-                program ccs_config_dump 'echo dump >> calls; cat etc/cluster/cluster.conf'
-                program sleep 'echo sleep >> calls; cd run/cluster
-                    { echo writer $(cat dlmd.pid) 1; echo trouble no module; } > dlmd.kernel'
                 $steps start
-                $steps stop
-                """.formatted(element));
-        assertThat(calls().strip().replace('\n', ' ')).isEqualTo(called);
-        assertThat(said).isEqualTo(called.endsWith("sleep") ? "GFS2 and shared LVM cannot start: no module\n" : "");
+                printf 'writer %s 1\ntrouble %s\n' 99999 outdated > run/cluster/dlmd.kernel
+                $steps start
+                printf 'writer %s 1\ntrouble %s\n' $(cat run/cluster/dlmd.pid) 'no module' > run/cluster/dlmd.kernel
+                $steps start
+                """)).isEqualTo("GFS2 and shared LVM cannot start: no module\n");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"1 poweroff.target start waiting, switched off", "'', reboots"})
+    void aHangingUnmountEndsAsSystemdWasAsked(String jobs, String end) throws Exception {
+        assertThat(run("""
+                mount_gfs2
+                mkdir -p run/systemd/system
+                program systemctl 'echo %s'
+                program umount 'touch hangs; exec /bin/sleep 600'
+                program sleep '[ $1 = 60 ] || exec /bin/sleep $1; until [ -e hangs ]; do /bin/sleep 0.02; done'
+                ! $steps stop
+                """.formatted(jobs))).contains(end);
     }
 
     private String calls() throws IOException {
