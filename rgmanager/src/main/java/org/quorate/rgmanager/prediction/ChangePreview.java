@@ -136,6 +136,15 @@ public final class ChangePreview {
         return of(old, cluster.snapshot(), Optional.of(now), List.of(), Map.of()).services();
     }
 
+    /** No healthy service is moved while a node is not fenced, so a drain has its effect only afterwards. */
+    private void finishDrain(PredictionRun cluster) {
+        if (!state.victims().isEmpty() && !old.maintained().containsAll(next.maintained())) {
+            remarks.add("no service moves before the fencing of " + state.victims().stream().map(old::nameOf)
+                    .collect(Collectors.joining(" and ")));
+            cluster.lose(List.of(), List.copyOf(state.victims()));
+        }
+    }
+
     private void remarkOnDraft() {
         remarks.addAll(next.problems());
         next.relations().checks().stream().map(CheckConfig::name).filter(check -> !old.relations().isCheck(check))
@@ -164,6 +173,7 @@ public final class ChangePreview {
         orders.stream().filter(order -> order.action().precedesUpdate()).forEach(order -> give(order, cluster));
         if (updates) {
             cluster.update(next);
+            finishDrain(cluster);
             postponed.addAll(new PostponedChanges(old, kept, cluster).all());
             noteSightings(cluster);
             losses.addLateRolls(cluster, postponed);

@@ -179,4 +179,17 @@ class NodePreviewTest extends OrderCases {
                 .of(List.of("n1", "n2", "n3"), QUORATE).remarks()).hasSize(3)
                 .allMatch(line -> line.endsWith("stays paused."));
     }
+
+    @Test
+    void aDrainDuringAFencingShowsTheMovesThatFollowIt() {
+        world.fencingFails = true;
+        world.crash(world.node(3));
+        cluster.pass(30);
+
+        var preview = cluster.preview(Optional.of(cluster.draining(services, 1)), List.of(), Map.of());
+
+        assertThat(preview.notes()).contains("no service moves before the fencing of n3");
+        assertThat(preview.services()).filteredOn(change -> change.service().equals(WEB)).singleElement()
+                .matches(ServiceChange::interrupts);
+    }
 }

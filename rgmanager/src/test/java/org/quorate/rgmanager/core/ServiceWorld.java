@@ -64,6 +64,11 @@ final class ServiceWorld {
         world.configure(() -> Fixture.maintained(next, nodes, settings, services, maintained));
     }
 
+    /** The next configuration, with a drained node. It is not put in force. */
+    ServiceConfiguration draining(String services, int node) {
+        return Fixture.maintained(version + 1, world.nodes().size(), settings, services, node);
+    }
+
     /** Puts the configuration in force in which a drill or patch has drained a node. */
     void drainSoftly(String services, int node) {
         int next = ++version;

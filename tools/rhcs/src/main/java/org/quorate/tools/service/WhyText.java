@@ -36,15 +36,17 @@ public final class WhyText {
 
     /** All of it. */
     public String text(Wording wording) {
-        return text(wording, wording.text(ServicePhrases.state(explanation.record().state())), Optional.empty());
+        return text(wording, wording.text(ServicePhrases.state(explanation.record().state())), List.of(),
+                Optional.empty());
     }
 
-    /** The whole explanation, with this word for the state, and the last failure from the record of events. */
-    public String text(Wording wording, String state, Optional<HistoryEvent> failure) {
+    /** The whole explanation, with this word for the state, the frozen files, and the last recorded failure. */
+    public String text(Wording wording, String state, List<String> freezes, Optional<HistoryEvent> failure) {
         state(explanation.record(), state);
         if (!explanation.waitsFor().isEmpty()) {
             line("Waits for:   %s", explanation.waitsFor());
         }
+        freezes.forEach(one -> line("Files:       %s; meanwhile no check or stop fails", Table.printable(one)));
         failure.ifPresent(one -> line("\nLast failure, at %s:\n  %s", times.numeric(one.atMillis() / 1000),
                 Table.printable(EventText.of(one.event()))));
         text.append("\nScores:\n");

@@ -130,7 +130,7 @@ public final class ChangeOptions {
             throw new WrongInput("give either '--undo-on-failure' or '--no-undo'");
         }
         var planned = planner.plan(paths);
-        var change = SilentNodes.read(paths).objectTo(planned);
+        var change = FrozenMounts.objectTo(SilentNodes.read(paths).objectTo(planned), paths);
         if (undoes && change.changes() && change.undo().isEmpty()) {
             progress().println("Note: this change cannot be undone by one command.");
         }

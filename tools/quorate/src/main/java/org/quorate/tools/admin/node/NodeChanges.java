@@ -20,6 +20,7 @@ import org.quorate.tools.FenceNode;
 import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Effect;
+import org.quorate.tools.admin.change.FrozenMounts;
 import org.quorate.tools.admin.change.Objection.Key;
 import org.quorate.tools.admin.change.OpenWalk;
 import org.quorate.tools.admin.change.PlannedChange;
@@ -77,7 +78,9 @@ public final class NodeChanges {
     /** Drains or resumes a node for an administrator, whose drain no open walk lifts. */
     PlannedChange drainByHand(String node, boolean drained) throws IOException {
         var change = drain(node, drained);
-        return new PlannedChange(change.effect(), change.changes(), change.settles(), progress -> {
+        // The end of one instance interrupts no service, but waits for frozen files all the same.
+        var frozen = drained && change.changes() ? FrozenMounts.read(active.paths()).effect() : Effect.NONE;
+        return new PlannedChange(change.effect().and(frozen), change.changes(), change.settles(), progress -> {
             change.action().run(progress);
             new OpenWalk(active.paths()).adopt(node, drained);
         }).undoneBy(paths -> new NodeChanges(paths, steps).drainByHand(node, !drained),

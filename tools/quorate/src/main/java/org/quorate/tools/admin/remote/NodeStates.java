@@ -28,7 +28,8 @@ public record NodeStates(List<String> reached, List<String> members, List<String
             ! cman_tool status >/dev/null 2>&1 || echo member
             ! [ -S /run/cluster/rgmanager.sock ] || echo managing
             ! grep -qs ^kernel: /run/cluster/dlmd.lockspaces || echo locking
-            ! grep -Eqs '^lockspace [^ ]+ (MEMBER|LEAVING) (QUORUM|FENCING) ' /run/cluster/dlmd.kernel || echo frozen
+            ! grep -Eqs '^lockspace [^ ]+ (MEMBER|LEAVING) (QUORUM|FENCING|DISK) ' /run/cluster/dlmd.kernel ||
+                echo frozen
             echo "conf $(base64 -w 0 /etc/cluster/cluster.conf 2>/dev/null)"
             """;
 

@@ -22,6 +22,7 @@ import org.quorate.tools.admin.change.ActiveConfig;
 import org.quorate.tools.admin.change.ChangeOptions;
 import org.quorate.tools.admin.change.ConfigChange;
 import org.quorate.tools.admin.change.Draft;
+import org.quorate.tools.admin.change.FrozenMounts;
 import org.quorate.tools.admin.change.Names;
 import org.quorate.tools.admin.change.PlannedChange;
 import org.quorate.tools.admin.change.Settings;
@@ -303,7 +304,8 @@ public final class ServiceCommand {
                         JsonText.object("atMs", one.atMillis(), "values", EventKinds.valuesOf(one.event())))
                         .orElse(null)))
                 : new WhyText(view, explanation, ClockText.local())
-                        .text(Wording.QUORATE, wordFor(explanation.record(), paths), failure));
+                        .text(Wording.QUORATE, wordFor(explanation.record(), paths),
+                                FrozenMounts.read(paths).lines(), failure));
         out.flush();
         return 0;
     }
