@@ -36,7 +36,7 @@ apt-cache depends --recurse --important linux-image-amd64 | grep -E '^linux-(ima
 for package in ./*.deb; do
     dpkg-deb -x "$package" files
 done
-find files -type f \( -name busybox -o -name '*.gfs2' -o -name gfs2_jadd \) -path '*bin/*' -exec cp -t .. {} +
+find files -type f \( -name busybox -o -name '*.gfs2' -o -name "gfs2_*" \) -path '*bin/*' -exec cp -t .. {} +
 
 # unpack: copies its input, which is a stream of xz or zstd, or neither.
 unpack() {

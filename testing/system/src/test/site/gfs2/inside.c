@@ -44,6 +44,16 @@ static int describe(struct message *message)
     return 0;
 }
 
+/* The buffer is aligned for O_DIRECT. */
+static int read_at(int file, struct message *message)
+{
+    _Alignas(4096) char bytes[LONGEST_DATA];
+    int count = pread(file, bytes, message->first, message->second);
+    message->length = count < 0 ? 0 : count;
+    memcpy(message->data, bytes, message->length);
+    return count;
+}
+
 static int await_input(int file, int millis)
 {
     struct pollfd one = {.fd = file, .events = POLLIN};
@@ -114,7 +124,7 @@ static int copy_uevents(int connection, struct message *message)
 static int perform(int connection, struct message *message)
 {
     size_t length = message->length;
-    int file = message->number, count;
+    int file = message->number;
     message->length = 0;
     switch (message->kind) {
     case STAT:
@@ -130,9 +140,7 @@ static int perform(int connection, struct message *message)
     case OPEN:
         return open(message->data, message->first | O_CLOEXEC, (mode_t) message->second);
     case READ:
-        count = pread(file, message->data, message->first, message->second);
-        message->length = count < 0 ? 0 : count;
-        return count;
+        return read_at(file, message);
     case WRITE:
         return pwrite(file, message->data, length, message->first);
     case FSYNC:

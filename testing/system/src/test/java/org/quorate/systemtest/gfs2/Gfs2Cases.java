@@ -1,84 +1,14 @@
 package org.quorate.systemtest.gfs2;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.io.TempDir;
-import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.systemtest.kit.Together;
-import org.quorate.systemtest.kit.Violations;
 
-/** A power cut and an outage of the network under three writers. The logs are in {@code target/gfs2}. */
-abstract class Gfs2Cases {
-    /** The check that writes comes often and has little time, so that it runs into any long freeze. */
-    static final String SERVICES = """
-            <rm stop_failure="fence" status_poll_interval="2">
-              <service name="files" instances="all">
-                <clusterfs name="files" device="/dev/shared" mountpoint="/srv/files" fstype="gfs2" %s>
-                  <action name="status" depth="20" interval="4" timeout="15"/>
-                  <action name="stop" timeout="45"/>
-                  <script name="writer" file="/etc/init.d/writer"/>
-                </clusterfs>
-              </service>
-            </rm>
-            """;
-
-    @TempDir
-    Path folder;
-    Gfs2Cluster cluster;
-    Blade one;
-    Blade two;
-    Blade three;
-
-    abstract Kernel kernel();
-
-    void build(String content, String... programs) throws Exception {
-        cluster = Gfs2Cluster.build(folder, kernel(), content, programs);
-        one = cluster.node(1);
-        two = cluster.node(2);
-        three = cluster.node(3);
-    }
-
-    void boot() throws Exception {
-        boot("force_unmount='1'");
-    }
-
-    /** Boots a cluster whose {@code <clusterfs>} has these further attributes. */
-    void boot(String attributes) throws Exception {
-        build(SERVICES.formatted(attributes));
-        cluster.formatAndBoot(3);
-    }
-
-    @AfterEach
-    void close(TestInfo test) throws IOException {
-        if (cluster != null) {
-            try (Gfs2Cluster ending = cluster) {
-                ending.report(Path.of("target", "gfs2", kernel() + "-" + test.getTestMethod().orElseThrow().getName()));
-            }
-        }
-    }
-
+/** A power cut and an outage of the network. */
+abstract class Gfs2Cases extends Gfs2Fixture {
     @Test
-    void aPowerCutLosesNoRecord() throws Exception {
-        boot();
-
-        three.powerOff();
-
-        awaitRecoveryFrom(three);
-        three.powerOn();
-        cluster.judge();
-    }
-
-    @Test
-    void aHealedOutageRestartsNobody() throws Exception {
+    void aHealedOutageRestartsNobodyAndAPowerCutLosesNoRecord() throws Exception {
         boot();
 
         cutAllLinks();
@@ -86,30 +16,11 @@ abstract class Gfs2Cases {
 
         print("all write again after the outage", cluster.awaitWriting(cluster.nodes(), Instant.now()));
         cluster.assertNobodyWasRestarted();
+
+        three.powerOff();
+
+        awaitRecoveryFrom(three);
+        three.powerOn();
         cluster.judge();
-    }
-
-    void cutAllLinks() {
-        Together.forEach(cluster.nodes(), node -> node.links(Links.UNPLUGGED));
-        cluster.nodes().forEach(node -> cluster.await(node + " has no quorum",
-                () -> node.run("cman_tool", "status").out().contains("Activity blocked")));
-    }
-
-    /** Checks the records as soon as the survivors write, since the victim's next mount would replay its journal. */
-    void awaitRecoveryFrom(Blade victim) {
-        List<Blade> survivors = cluster.nodes().stream().filter(node -> node != victim).toList();
-        print("the survivors write again after the fencing",
-                cluster.awaitWriting(survivors, cluster.awaitFenced(victim)));
-        Violations.assertNone(cluster.violations(survivors.getFirst()));
-        assertReplayedBy(survivors);
-    }
-
-    void assertReplayedBy(List<Blade> survivors) {
-        assertThat(survivors).as("a survivor has replayed the journal")
-                .anyMatch(node -> cluster.text(node, "var/log/kernel.log").contains("Replaying journal"));
-    }
-
-    void print(String event, Duration time) {
-        System.out.printf("GFS2 on the %s kernel: %s in %d ms%n", kernel(), event, time.toMillis());
     }
 }

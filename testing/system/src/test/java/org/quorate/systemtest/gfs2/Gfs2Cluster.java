@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.quorate.demo.site.Blade;
@@ -52,6 +53,12 @@ final class Gfs2Cluster implements AutoCloseable {
      * @param programs further programs of this machine or of gfs2-utils that the nodes run in their virtual machines
      */
     static Gfs2Cluster build(Path folder, Kernel kernel, String content, String... programs) throws Exception {
+        return build(folder, kernel, Optional.empty(), conf -> conf.replace("<rm/>", content), programs);
+    }
+
+    /** The same with a copy of an earlier release on each node, if one is given, and any change of cluster.conf. */
+    static Gfs2Cluster build(Path folder, Kernel kernel, Optional<Path> release, UnaryOperator<String> edit,
+            String... programs) throws Exception {
         Needs.root();
         Needs.tree();
         Needs.programs("qemu-system-x86_64", "gcc", "nft", "depmod", "zstd", "xz", "apt-get");
@@ -59,14 +66,16 @@ final class Gfs2Cluster implements AutoCloseable {
                 "needs FUSE 3 and tap devices");
         Path download = kernel.download();
         Path files = Files.createDirectory(folder.resolve("site")).resolve("disk");
-        Output.of(PATIENCE, List.of("cp", "-a", Kernel.SOURCES + "/disk", files.toString())).text();
+        release.ifPresent(tree -> Output.of(PATIENCE, List.of("cp", "-aT", tree.toString(), files.toString())).text());
+        Output.of(PATIENCE, List.of("cp", "-aT", Kernel.SOURCES + "/disk", files.toString())).text();
         Output.of(PATIENCE, Stream.concat(Stream.of("sh", Kernel.SOURCES + "/image.sh", download.toString(),
                 files.toString()), Stream.of(programs)).toList()).text();
-        Files.writeString(Files.createDirectory(files.resolve("etc/cluster")).resolve("cluster.conf"),
-                Files.readString(Kernel.SOURCES.resolve("cluster.conf")).replace("<rm/>", content));
+        Files.writeString(Files.createDirectories(files.resolve("etc/cluster")).resolve("cluster.conf"),
+                edit.apply(Files.readString(Kernel.SOURCES.resolve("cluster.conf"))));
         var disk = SharedDisk.create(folder.resolve("disk"), download);
         Files.writeString(files.resolve("etc/shared-disk"), disk.device().path().toString());
-        return new Gfs2Cluster(Sites.build(new Site.Plan(Build.HOME, Build.TREE, files.getParent(), 3,
+        Path shared = release.isEmpty() ? Build.TREE : Files.createDirectory(folder.resolve("none"));
+        return new Gfs2Cluster(Sites.build(new Site.Plan(Build.HOME, shared, files.getParent(), 3,
                 folder.resolve("claim"), false, "node")), disk);
     }
 

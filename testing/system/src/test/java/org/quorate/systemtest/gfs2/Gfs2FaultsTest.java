@@ -36,8 +36,6 @@ class Gfs2FaultsTest extends Gfs2Cases {
                 }
             }'""";
     private static final String OPEN_PORT = "nft add table netdev firewall; nft delete table netdev firewall";
-    private static final String WITHDRAW =
-            "setsid -f sh -c 'echo 1 > /sys/fs/gfs2/shop:files/withdraw' > /dev/null 2>&1";
     private static final String TOUCH_DIARY = "machine run sh -c 'touch /srv/files/own/node3.diary/1; sync'";
     private static final String START_LVMLOCKD = """
             sh /usr/lib/quorate/kernel-lockspaces start
@@ -119,18 +117,6 @@ class Gfs2FaultsTest extends Gfs2Cases {
                 () -> cluster.writesAgain(one, fenced).or(() -> cluster.writesAgain(two, fenced)).isPresent());
         print("a survivor writes again behind a blocked port", Duration.between(fenced, Instant.now()));
         cluster.await("the open port", () -> two.run("sh", "-ec", OPEN_PORT).success());
-        cluster.judge();
-    }
-
-    @Test
-    void aWithdrawIsAPanicByDefault() throws Exception {
-        boot();
-
-        three.run("sh", "-c", WITHDRAW);
-
-        awaitRecoveryFrom(three);
-        three.powerOn();
-        assertThat(cluster.text(three, "var/log/kernel.log")).contains("Kernel panic");
         cluster.judge();
     }
 
@@ -225,16 +211,16 @@ class Gfs2FaultsTest extends Gfs2Cases {
         // Long enough for the timeouts of a check and of the stop that would follow it.
         cluster.waiting("frozen files").during(Duration.ofSeconds(70))
                 .until(() -> cluster.writesAgain(one, held).or(() -> cluster.writesAgain(two, held)).isEmpty());
-        assertThat(one.run(Duration.ofMinutes(1), "quorate", "check").out()).contains("frozen");
+        assertThat(check(one)).contains("frozen");
+        assertThat(cluster.sh(one, "quorate service why files")).contains("frozen on", "the fencing of node3");
+        assertThat(one.run(Duration.ofMinutes(2), "quorate", "node", "drain", "node2", "--dry-run").err())
+                .contains("can neither stop nor start", "frozen-files");
         cluster.releaseFencing();
 
         awaitRecoveryFrom(three);
         three.powerOn();
         cluster.judge();
-        assertThat(List.of(one, two)).allSatisfy(node -> {
-            assertThat(cluster.boots(node)).as("boots of " + node).isOne();
-            assertThat(cluster.text(node, "var/log/writers")).as("writers of " + node).hasLineCount(1);
-        });
+        assertUndisturbed(List.of(one, two));
     }
 
     /** This leaves out the remounts that the agent's message asks for. */
@@ -252,7 +238,7 @@ class Gfs2FaultsTest extends Gfs2Cases {
 
         cluster.awaitFenced(three);
         cluster.await("the overdue replay", () -> cluster.text(one, "run/cluster/dlmd.kernel").contains("JOURNAL"));
-        assertThat(one.run(Duration.ofMinutes(1), "quorate", "check").out()).contains("added after its mount");
+        assertThat(check(one)).contains("added after its mount");
         cluster.nodes().forEach(Blade::powerOff);
         cluster.nodes().forEach(Blade::powerOn);
         cluster.judge();
@@ -263,24 +249,19 @@ class Gfs2FaultsTest extends Gfs2Cases {
     void aSharedVolumeGroupSurvivesAPowerCut() throws Exception {
         Needs.programs("lvmlockd", "/usr/lib/ocf/resource.d/heartbeat/LVM-activate");
         var recipe = Page.of("recipes/gfs2.md");
-        build("<rm/>", "lvm", "lvmlockd", "lvmlockctl", "dmsetup", "mkfs.gfs2");
+        build("<rm/>", "lvm", "lvmlockd", "lvmlockctl", "dmsetup", "mkfs.gfs2", "gfs2_grow");
         cluster.nodes().forEach(Blade::powerOn);
         cluster.await("three rgmanagers", () -> one.run("clustat", "-x").out().lines()
                 .filter(line -> line.contains(" rgmanager=\"1\"")).count() == 3);
 
         edit(1, "<rm/>", block(recipe, "<dlm ") + "<rm/>");
-        for (Page.Command command : recipe.section("Shared LVM")) {
-            String line = command.line().replace("/dev/mapper/mpatha", "/dev/shared").replace("100G", "200M")
-                    .replace("systemctl disable lvmlocks", ":")
-                    .replace("systemctl enable --now lvmlockd", START_LVMLOCKD);
-            (command.where().equals("node") ? cluster.nodes() : List.of(cluster.node(command.node())))
-                    .forEach(node -> cluster.sh(node, line));
-        }
+        follow(recipe, "Shared LVM");
         cluster.useFirstVolume();
         edit(2, "<rm/>", "<rm>" + block(recipe, "LVM-activate").replace("force_unmount=\"1\"/>",
                 "force_unmount='1'><script name='writer' file='/etc/init.d/writer'/></clusterfs>") + "</rm>");
         cluster.sh(one, "quorate config apply /etc/cluster/cluster.conf");
         cluster.awaitWriting(cluster.nodes());
+        growTheVolume(recipe);
         cluster.sh(three, "vgchange --lockstart; lvcreate --activate ey --name single --size 4M shop");
         var second = one.run("lvchange", "--activate", "ey", "shop/single");
         Violations.assertNone(second.success() ? List.of("shop/single is active on node1 and node3") : List.of());
@@ -292,6 +273,27 @@ class Gfs2FaultsTest extends Gfs2Cases {
         cluster.sh(one, "lvchange --activate ey shop/single; lvchange --activate n shop/single");
         three.powerOn();
         cluster.judge();
+    }
+
+    private void growTheVolume(Page recipe) {
+        String size = "machine run stat -f -c %b /srv/files";
+        long blocks = Long.parseLong(cluster.sh(two, size));
+
+        follow(recipe, "A larger volume");
+
+        cluster.await("the new space", () -> Long.parseLong(cluster.sh(two, size)) > blocks);
+        cluster.awaitWriting(cluster.nodes());
+        assertUndisturbed(cluster.nodes());
+    }
+
+    private void follow(Page recipe, String section) {
+        for (Page.Command command : recipe.section(section)) {
+            String line = command.line().replace("/dev/mapper/mpatha", "/dev/shared").replace("100G", "140M")
+                    .replace("50G", "100M").replace("systemctl disable lvmlocks", ":")
+                    .replace("systemctl enable --now lvmlockd", START_LVMLOCKD);
+            (command.where().equals("node") ? cluster.nodes() : List.of(cluster.node(command.node())))
+                    .forEach(node -> cluster.sh(node, line));
+        }
     }
 
     private static String block(Page page, String word) {

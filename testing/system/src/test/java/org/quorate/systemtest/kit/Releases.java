@@ -1,7 +1,12 @@
 package org.quorate.systemtest.kit;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,5 +45,17 @@ public final class Releases {
                 List.of("sh", Build.HOME + "/testing/system/src/test/site/" + script, Build.HOME.toString(), commit));
         assumeTrue(built.status() != TOO_SHORT, "needs git's history back to " + commit + ": git fetch --unshallow");
         return Path.of(built.text());
+    }
+
+    /** Puts this build below a root. It replaces each file in one step, as a package manager does. */
+    public static void installThisBuild(Path root) throws IOException {
+        try (var files = Files.walk(Build.TREE)) {
+            for (Path file : files.filter(one -> !Files.isDirectory(one, NOFOLLOW_LINKS)).toList()) {
+                Path target = root.resolve(Build.TREE.relativize(file));
+                Files.createDirectories(target.getParent());
+                Files.move(Files.copy(file, target.resolveSibling(".new"), COPY_ATTRIBUTES, NOFOLLOW_LINKS), target,
+                        ATOMIC_MOVE);
+            }
+        }
     }
 }

@@ -1,13 +1,9 @@
 package org.quorate.systemtest.replicated;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.systemtest.replicated.PostgresRecipe.SYNCHRONOUS;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,16 +126,7 @@ class PostgresUpgradeTest {
         return primary;
     }
 
-    /** Replaces each file in one step, as a package manager does. */
     private static void install(Nodes nodes, int node) throws IOException {
-        Path root = nodes.blade(node).root().orElseThrow();
-        try (var files = Files.walk(Build.TREE)) {
-            for (Path file : files.filter(one -> !Files.isDirectory(one, NOFOLLOW_LINKS)).toList()) {
-                Path target = root.resolve(Build.TREE.relativize(file));
-                Files.createDirectories(target.getParent());
-                Files.move(Files.copy(file, target.resolveSibling(".new"), COPY_ATTRIBUTES, NOFOLLOW_LINKS), target,
-                        ATOMIC_MOVE);
-            }
-        }
+        Releases.installThisBuild(nodes.blade(node).root().orElseThrow());
     }
 }
