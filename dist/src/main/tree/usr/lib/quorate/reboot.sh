@@ -25,7 +25,10 @@ reboot_node() {
     [ -z "${2:-}" ] && [ -e /run/cluster/powering-off ] && ending='switching off' || ending=rebooting
     { leave_last_words "$1" 8<&- 9<&- & log "$ending this node: $1"; } &
     sleep 1
-    [ "$ending" = rebooting ] || ! { echo s > /proc/sysrq-trigger && echo o > /proc/sysrq-trigger; } || sleep 10
+    if [ "$ending" != rebooting ]; then
+        { echo s > /proc/sysrq-trigger && echo o > /proc/sysrq-trigger; } || timeout 5 /sbin/poweroff -fn
+        sleep 10
+    fi
     { echo s > /proc/sysrq-trigger && echo b > /proc/sysrq-trigger; } || timeout 5 /sbin/reboot -fn ||
         log "cannot reboot; reboot this node manually"
     exit 0

@@ -18,7 +18,8 @@ public record Rebooter(boolean mayReboot) {
     /** The kernel reboots at once, without any service's say. */
     private static final Path TRIGGER = Path.of("/proc/sysrq-trigger");
     /** For kernels without SysRq, and containers. It does not sync, because a disk may hang. */
-    private static final List<String> COMMAND = List.of("/sbin/reboot", "-fn");
+    private static final List<String> REBOOT = List.of("/sbin/reboot", "-fn");
+    private static final List<String> POWER_OFF = List.of("/sbin/poweroff", "-fn");
     /** The scripts that stop a node make this file if the machine is being switched off. */
     private static final String POWERING_OFF = "run/cluster/powering-off";
     /** A power-off shuts the devices down first, which can hang on a dead disk. */
@@ -38,15 +39,23 @@ public record Rebooter(boolean mayReboot) {
 
     /** Starts the machine anew, at once. A machine that is being switched off stays off. */
     public void reboot(String why) {
-        restart(why, Files.exists(Path.of("/", POWERING_OFF)) ? List.of("s", "o", "b") : List.of("s", "b"));
+        if (mayReboot && Files.exists(Path.of("/", POWERING_OFF))) {
+            end(why, List.of("s", "o"), POWER_OFF);
+            try {
+                Thread.sleep(POWER_OFF_LIMIT);
+            } catch (InterruptedException stopping) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        end(why, List.of("s", "b"), REBOOT);
     }
 
     /** The same without a sync, for a node whose cached blocks must not reach a shared disk. */
     public void reset(String why) {
-        restart(why, List.of("b"));
+        end(why, List.of("b"), REBOOT);
     }
 
-    private void restart(String why, List<String> keys) {
+    private void end(String why, List<String> keys, List<String> command) {
         if (!mayReboot) {
             LOG.error("rebooting is disabled, so reboot this node manually: {}", why);
             return;
@@ -54,19 +63,16 @@ public record Rebooter(boolean mayReboot) {
         try {
             for (var key : keys) {
                 Files.writeString(TRIGGER, key);
-                if (key.equals("o")) {
-                    Thread.sleep(POWER_OFF_LIMIT);
-                }
             }
-        } catch (IOException | InterruptedException refused) {
-            LOG.warn("cannot write to {}; running {}", TRIGGER, String.join(" ", COMMAND));
-            runCommand();
+        } catch (IOException refused) {
+            LOG.warn("cannot write to {}; running {}", TRIGGER, String.join(" ", command));
+            run(command);
         }
     }
 
-    private static void runCommand() {
+    private static void run(List<String> command) {
         try {
-            var status = ChildProcess.start(new ProcessBuilder(COMMAND).inheritIO()).await(COMMAND_LIMIT);
+            var status = ChildProcess.start(new ProcessBuilder(command).inheritIO()).await(COMMAND_LIMIT);
             LOG.error("cannot reboot: {}; reboot this node manually",
                     status.isPresent() ? "exit status " + status.getAsInt() : "the command hangs");
         } catch (IOException failed) {
