@@ -138,11 +138,11 @@ class FileSystemsTest {
     }
 
     @Test
-    void aNodeWhoseDiskHangsIsFencedAndComesBack() {
+    void aNodeWhoseDiskHangsIsFenced() {
         play(Script.cluster(CONF), script -> {
             kernel(script, 1).disk().cut();
 
-            script.await("node 1 is fenced", 90, () -> script.node(1).machine().boots() > 1);
+            script.await("node 1 is fenced", 80, () -> !script.node(1).machine().isOn());
 
             awaitUsable(script, 10, 2, 3);
             assertThat(List.of(2, 3)).allMatch(node -> script.node(node).machine().boots() == 1);

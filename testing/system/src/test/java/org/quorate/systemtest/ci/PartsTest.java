@@ -120,7 +120,7 @@ class PartsTest {
         # job   | its parts
         run     | .ci/run --list
         nightly | .ci/nightly --list
-        release | printf '%s\\n' upgrades rebuild arm64
+        release | printf '%s\\n' upgrades rebuild gfs2-storm arm64
         """)
     void eachPartIsAJobOfTheWorkflow(String job, String list) throws IOException {
         String workflow = Files.readString(Build.HOME.resolve(".github/workflows/ci.yml"));
