@@ -16,6 +16,8 @@ import org.quorate.scripts.Program.Outcome;
 
 /** The address agent on two nodes whose switch, a Linux bridge, answers ARP and neighbour discovery for hosts. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("nightly")
+@Tag("part-agents")
 @Tag("system")
 class ProxiedAddressTest {
     private static final String NO_DAD =

@@ -28,12 +28,16 @@ final class Row {
 
     /** Runs all kinds. */
     static void run(Path folder, DeviceType type) throws Exception {
+        run(folder, type, List.of(Kind.values()));
+    }
+
+    static void run(Path folder, DeviceType type, List<Kind> kinds) throws Exception {
         try (var bench = Bench.boot(folder, type, type.agent())) {
             var row = new Row(bench);
-            List.of(Kind.values()).forEach(row::trySetup);
+            kinds.forEach(row::trySetup);
             row.become(Kind.NORMAL);
             bench.createCluster("");
-            for (Kind kind : Kind.values()) {
+            for (Kind kind : kinds) {
                 row.check(kind);
                 row.failOver(kind);
                 row.machines.settle();

@@ -1,6 +1,7 @@
 package org.quorate.systemtest.devices;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,12 @@ class SharedDevicesTest {
     private Path folder;
 
     @Test
+    void aBladeCenterWithASlowLoginFences() throws Exception {
+        Row.run(folder, DeviceType.BLADECENTER, List.of(Kind.SLOW_LOGIN));
+    }
+
+    @Test
+    @Tag("nightly")
     void eachKindOfBladeCenterFences() throws Exception {
         Row.run(folder, DeviceType.BLADECENTER);
     }

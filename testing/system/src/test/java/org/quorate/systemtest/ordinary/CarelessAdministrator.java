@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,7 +69,7 @@ final class CarelessAdministrator {
     private final Workloads workloads;
     private final long seed;
     private final Random chance;
-    private final Optional<ConsoleApi> api;
+    private final ConsoleApi api;
     /** The services that have been worked on by hand since the last tidying, and their followers. */
     private final Set<String> byHand = new TreeSet<>();
     /** The services that a command has named since the last tidying. */
@@ -81,14 +80,14 @@ final class CarelessAdministrator {
     /** How often each node had booted after the last power cut. */
     private final Map<Blade, Integer> boots;
 
-    CarelessAdministrator(Cluster cluster, Differences differences, Workloads workloads, long seed, boolean usesApi) {
+    CarelessAdministrator(Cluster cluster, Differences differences, Workloads workloads, long seed) {
         this.cluster = cluster;
         this.differences = differences;
         this.workloads = workloads;
         this.seed = seed;
         chance = new Random(seed);
         judgements.addAfterAssertionErrorCollected(wrong -> System.out.println("WRONG: " + wrong.getMessage()));
-        api = Optional.of(new ConsoleApi(first())).filter(_ -> usesApi);
+        api = new ConsoleApi(first());
         boots = new HashMap<>(cluster.boots());
     }
 
@@ -179,9 +178,9 @@ final class CarelessAdministrator {
 
     private void order(String line) throws IOException {
         boolean force = line.matches("\\w+ (stop|ban|drain) .*") && chance.nextBoolean();
-        if (chance.nextInt(3) == 0 && api.isPresent()) {
+        if (chance.nextInt(3) == 0) {
             judged("API " + line + (force ? ", by force" : ""),
-                    () -> api.get().run(List.of(line.split(" ", -1)), force));
+                    () -> api.run(List.of(line.split(" ", -1)), force));
         } else {
             type(line + (force ? " --force" : ""));
         }

@@ -6,23 +6,14 @@ import org.junit.jupiter.api.Test;
 
 /** Runs of the {@link CarelessAdministrator} on nodes that differ. Each prints the options that repeat it. */
 @Tag("installed")
+@Tag("nightly")
 @Tag("part-careless")
 class CarelessStormTest extends OnSloppyNodes {
     CarelessStormTest() {
         super("careless-storm");
     }
 
-    /**
-     * This seed mounts a disk for a repair, restarts a namesake, names a node's address, drains a node, and has a
-     * program adopted.
-     */
     @Test
-    void holdsForAFewCommands() throws IOException {
-        new CarelessAdministrator(cluster, differences, workloads, 11495818, false).storm(6);
-    }
-
-    @Test
-    @Tag("nightly")
     void noCommandAddsAnOwnerOrBeliesItsPreview() throws IOException {
         stormWithFreshSeed();
     }

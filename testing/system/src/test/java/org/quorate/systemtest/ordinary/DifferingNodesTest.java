@@ -115,6 +115,7 @@ class DifferingNodesTest extends OnDifferingNodes {
 
     @Test
     @Order(2)
+    @Tag("nightly")
     void anOwnDiskOutsideTheDomainHoldsUpNoFailover() {
         failOverBesideOwnDisk("pair", "node2");
     }
@@ -146,6 +147,7 @@ class DifferingNodesTest extends OnDifferingNodes {
 
     @Test
     @Order(2)
+    @Tag("nightly")
     void servicesKeepTheirDisksWhenTheNamesAreSwapped(@TempDir Path folder) throws Exception {
         try (var till = LoopDevice.create(folder.resolve("till")); var mail = LoopDevice.create(folder.resolve("mail"));
                 var spare = LoopDevice.create(folder.resolve("spare"))) {

@@ -18,6 +18,7 @@ import org.quorate.systemtest.kit.Build;
 
 /** The faults of docs/monitoring.md. The check finds none of them, or the drill would not begin. */
 @Tag("installed")
+@Tag("nightly")
 @Tag("part-drill")
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class DrillFaultsTest extends OnDrilledCluster {
@@ -28,7 +29,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @ParameterizedTest(name = "{0}")
-    @Tag("nightly")
     @CsvSource(delimiter = '|', textBlock = """
         a mistake in its configuration | start) echo "<b>bad</b> PASSW0RD" >&2; exit 1
         a missing program              | start) set -e; absent-helper
@@ -50,7 +50,6 @@ class DrillFaultsTest extends OnDrilledCluster {
 
     /** Its start succeeds, so the warning is of a failed check, which holds up the next drill. */
     @Test
-    @Tag("nightly")
     void aServerThatEndsAtOnceIsFound() {
         sh(node(2), "sed -i '1a [ $1 != start ] || exit 0' /etc/init.d/job");
         try {
@@ -64,7 +63,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void aDeviceThatRefusesOrHitsNoNodeIsFound() {
         for (String answer : List.of("echo refused >&2; exit 1", "exit 0")) {
             cluster.nodes().forEach(node -> sh(node, """
@@ -85,7 +83,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void anAddressThatAnotherHostHasIsFound() {
         // A namespace of its own hides it from the probes of that node.
         sh(node(3), """
@@ -104,7 +101,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void anOcfAgentThatLacksAFileIsFound() {
         cluster.nodes().forEach(node -> sh(node, """
                 mkdir -p /usr/lib/ocf/resource.d/site && cd /usr/lib/ocf/resource.d
@@ -122,7 +118,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void aHostThatTakesNoMigrationIsFound() throws IOException {
         String virsh = Files.readString(Build.HOME.resolve("testing/system/src/test/site/trio/disk/usr/sbin/virsh"));
         cluster.nodes().forEach(node -> sh(node, "install /dev/stdin /usr/sbin/virsh <<'END'\n" + virsh + "END\n"
@@ -146,14 +141,12 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void workOnTheStorageWithoutAMountIsNotFound() {
         assertThat(sh(node(3), "exec 7>> /san/data; quorate drill --node node2 --hold 1 --force"))
                 .contains("All steps have passed");
     }
 
     @Test
-    @Tag("nightly")
     void aDeadLinkAndADeviceOnItsNodesPowerAreNotFound() {
         cluster.nodes().forEach(node -> sh(node, """
                 cat > /usr/sbin/fence_onboard <<'END'
@@ -179,7 +172,6 @@ class DrillFaultsTest extends OnDrilledCluster {
     }
 
     @Test
-    @Tag("nightly")
     void noNodeIsCrashedIfAnEventScriptWouldDecide() {
         cluster.nodes().forEach(node -> sh(node, "printf '#!/bin/sh\\n' | install /dev/stdin /etc/cluster/place"));
         update(PLAIN.replace("<rm stop_failure=\"fence\">", "<rm stop_failure='fence' central_processing='1'>"

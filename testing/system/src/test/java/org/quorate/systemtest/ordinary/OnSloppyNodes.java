@@ -32,7 +32,7 @@ abstract class OnSloppyNodes extends OnDifferingNodes {
 
     void stormWithFreshSeed() throws IOException {
         long seed = Long.getLong("quorate.seed", System.currentTimeMillis());
-        new CarelessAdministrator(cluster, differences, workloads, seed, true)
+        new CarelessAdministrator(cluster, differences, workloads, seed)
                 .storm(Integer.getInteger("quorate.commands", COMMANDS / Share.ofThisRun().count()));
     }
 }
