@@ -5,6 +5,7 @@ import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -79,6 +80,11 @@ public final class KernelShell implements AutoCloseable {
             throw new IOException("dlm_controld controls the kernel's lock manager; unmount GFS2 on all nodes, and"
                     + " remove that program");
         }
+        var unfiltered = KernelPrograms.filterPort(List.of(address));
+        if (unfiltered.isPresent()) {
+            throw new IOException("cannot keep other programs from TCP port " + KernelLocking.PORT + " ("
+                    + unfiltered.get() + "); install nftables");
+        }
         files.failWaitingMounts();
         var devices = new KernelDevices(root);
         try {
@@ -134,8 +140,7 @@ public final class KernelShell implements AutoCloseable {
         switch (effect) {
             case KernelEffect.FilterPort(var nodes) -> KernelPrograms.filterPort(nodes.stream()
                     .map(InetAddress::ofLiteral).toList()).ifPresent(why -> LOG.warn(
-                            "cannot keep other programs from TCP port {}; install nftables: {}", KernelLocking.PORT,
-                            why));
+                            "cannot admit new members to TCP port {}: {}", KernelLocking.PORT, why));
             case KernelEffect.AddPeer(var node, var peer) -> files.addPeer(node, InetAddress.ofLiteral(peer));
             case KernelEffect.RemovePeer(var node) -> files.removePeer(node);
             case KernelEffect.Identify(var lockspace, int id) -> files.identify(lockspace, id);
