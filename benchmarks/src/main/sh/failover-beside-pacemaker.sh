@@ -407,9 +407,9 @@ patience() {
     done
 }
 
-# A pair guesses its head start until each node has fenced the other once.
+# A pair guesses its head start, and does not believe "off", until each node has fenced the other once.
 time_devices() {
-    runs quorate && [ "$nodes" = 2 ] && [ "$arbiter" = no ] && [[ " ${faults[*]} " = *' panic '* ]] || return 0
+    runs quorate && [ "$nodes" = 2 ] && [ "$arbiter" = no ] && [[ " ${faults[*]} " =~ \ (crash|panic)\  ]] || return 0
     fault=untimed
     crash
     crash

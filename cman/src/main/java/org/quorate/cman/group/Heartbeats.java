@@ -282,12 +282,9 @@ final class Heartbeats extends FailureDetection {
         return silence.lasts(TimeUnit.MILLISECONDS.toNanos(limitMillis));
     }
 
-    /**
-     * The turns of a fence race assume that two members notice their split at nearly the same time, and an older
-     * release does not probe. In a large cluster under load, the probes of all members would add to that load.
-     */
+    /** In a large cluster under load, the probes of all members would add to that load. */
     static boolean probesLateMembers(int members, long beatNanos) {
-        return members > 2 && members <= MANY_NODES
+        return members <= MANY_NODES
                 && beatNanos + LATE.plus(KernelProbe.LIMIT).toNanos() < beatNanos * QUIET_BEATS;
     }
 

@@ -75,7 +75,7 @@ class SilenceTest {
         3         | 1000     | true   | three members with the default token timeout
         16        | 1000     | true   | the largest cluster that beats ten times
         17        | 2000     | false  | a large cluster
-        2         | 1000     | false  | two members may race
+        2         | 1000     | true   | a pair
         3         | 200      | false  | the member would be quiet before the probe ends
         """)
     void probesLateMembers(int members, long beatMillis, boolean probes, String because) {

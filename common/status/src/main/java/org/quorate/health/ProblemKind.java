@@ -266,8 +266,8 @@ public enum ProblemKind {
             "Only a real fencing shows whether it works. Drain a node and try `quorate node fence` on it, or use an"
                     + " agent that can be asked for the status."),
     HEAD_START_GUESSED(Severity.NOTICE, "The head start in a fence race against {0} is a guess",
-            "The guess is safe for devices that switch within 15 s, and slows a failover after a hang. Measure the"
-                    + " devices with `quorate drill --fence`, or with fence_node if the drill leaves a method out."),
+            "The guess is safe for devices that switch within 15 s, and slows a failover. Measure the devices"
+                    + " with `quorate drill --fence`, or with fence_node if the drill leaves a method out."),
     HEAD_START_SHORT(Severity.NOTICE, "race_delay may be too short to fence {0} in time",
             "After a network split, the two nodes could switch each other off. Raise race_delay or remove it, and"
                     + " measure the devices with `quorate drill --fence`."),

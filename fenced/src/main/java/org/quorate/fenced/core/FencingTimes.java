@@ -70,8 +70,13 @@ final class FencingTimes {
                 .max(Duration::compareTo).orElse(Duration.ZERO);
     }
 
+    /** Whether a node's first method has switched it off while it ran, which shows that the plug is its own. */
+    boolean hasSwitchedOff(FencePolicy.Node node) {
+        return longest(measured, node.name(), node.firstMethod()).isPresent();
+    }
+
     /** How long a method needs until its devices have their orders. */
-    Duration untilOrder(NodeName node, String method) {
+    private Duration untilOrder(NodeName node, String method) {
         return longest(orders, node, method).orElse(StatusCheck.UNTIMED_ORDER);
     }
 

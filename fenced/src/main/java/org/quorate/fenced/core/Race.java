@@ -163,15 +163,15 @@ final class Race {
     private Turn byDevices(NodeId other, Duration needed, FencePolicy policy) {
         var grace = policy.nodes().stream().anyMatch(node -> node.switching().size() > 1) ? GRACE : Duration.ZERO;
         var slot = covering(needed, policy).plus(grace);
-        // A node that is off gives no order. One that is wrongly called off still gets the time to give its own.
-        var ifOff = rivalIn(policy).map(node -> covering(times.untilOrder(node.name(), node.firstMethod()), policy));
-        return turn(other, slot, slot.multipliedBy(isLower(other) ? 2 : 3), ifOff.orElse(slot), grace);
+        // A node that is off gives no order. But a wrong plug can say "off" too, and would then report a success.
+        var ifOff = rivalIn(policy).filter(times::hasSwitchedOff).map(_ -> Duration.ZERO);
+        return turn(other, slot, slot.multipliedBy(isLower(other) ? 2 : 3), ifOff, grace);
     }
 
     /** The same with a written delay, which holds even after "off", and never keeps one method from the next. */
     Turn against(NodeId other, Duration raceDelay) {
         return turn(other, raceDelay, isLower(other) ? raceDelay.dividedBy(2) : raceDelay.multipliedBy(3).dividedBy(4),
-                raceDelay, raceDelay.multipliedBy(2));
+                Optional.of(raceDelay), raceDelay.multipliedBy(2));
     }
 
     /** Long enough for a node to notice the loss, and then to do something that takes this time. */
@@ -179,14 +179,14 @@ final class Race {
         return policy.noticing().plus(needed).plus(MARGIN);
     }
 
-    private Turn turn(NodeId other, Duration slot, Duration unsure, Duration ifOff, Duration grace) {
+    private Turn turn(NodeId other, Duration slot, Duration unsure, Optional<Duration> ifOff, Duration grace) {
         assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
         if (slot.isZero() || isFirst(lowestUnconfirmed, other)) {
-            return new Turn(Duration.ZERO, Duration.ZERO, Optional.empty(), slot, grace);
+            return Turn.first(slot, grace);
         }
         boolean firstAtMost = isFirst(highestUnconfirmed, other);
         var later = firstAtMost ? unsure : slot;
-        return new Turn(later, Collections.min(List.of(ifOff, later)),
+        return new Turn(later, ifOff.map(wait -> Collections.min(List.of(wait, later))),
                 Optional.of(firstAtMost ? Reason.RACE_UNSURE : Reason.RACE_SECOND), slot, grace);
     }
 

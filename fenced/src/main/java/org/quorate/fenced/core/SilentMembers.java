@@ -11,11 +11,9 @@ import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceEffect;
 import org.quorate.fenced.core.state.FenceEffect.AskPower;
 import org.quorate.fenced.core.state.FenceEffect.ReportOff;
-import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Power;
 import org.quorate.protocol.cman.Epoch;
 import org.quorate.protocol.cman.NodeId;
-import org.quorate.protocol.cman.NodeName;
 import org.quorate.time.Moment;
 
 /**
@@ -70,18 +68,13 @@ final class SilentMembers {
             var earlier = asked.computeIfAbsent(silent, _ -> new ArrayList<>());
             boolean due = earlier.isEmpty()
                     || silent.equals(node) && !open.containsValue(node) && earlier.size() < MOST_QUESTIONS;
-            if (member.isPresent() && due && isWorthAsking(view.policy(), member.get().name())) {
+            if (member.isPresent() && due && confirmed.has(view.policy(), member.get().name())) {
                 long attempt = attempts.getAsLong();
                 earlier.add(now);
                 open.put(attempt, silent);
                 todo.add(new AskPower(attempt, silent, member.get().name()));
             }
         }
-    }
-
-    /** A machine that may only be suspended gets the whole token timeout: a short suspension is no failure. */
-    private boolean isWorthAsking(FencePolicy policy, NodeName node) {
-        return confirmed.has(policy, node) && policy.node(node).filter(FencePolicy.Node::offWhenSuspended).isEmpty();
     }
 
     /** Whether this node works the victims off if all that are silent have failed. */

@@ -10,13 +10,18 @@ import org.quorate.time.Moment;
  * two nodes give their orders in alternate slots, each long enough for the other to be off.
  *
  * @param later how long to wait for the other to act
- * @param ifOff the same if its device says that it is off; at most {@code later}
+ * @param ifOff the same if its device says that it is off; at most {@code later}, and empty if that counts for nothing
  * @param why   the reason if that is more than nothing
  * @param slot  how long each of the two then has for itself; zero where nobody else acts
  * @param grace for how long after the start of its slot a node may still begin its next method
  */
-record Turn(Duration later, Duration ifOff, Optional<Reason> why, Duration slot, Duration grace) {
-    static final Turn FIRST = new Turn(Duration.ZERO, Duration.ZERO, Optional.empty(), Duration.ZERO, Duration.ZERO);
+record Turn(Duration later, Optional<Duration> ifOff, Optional<Reason> why, Duration slot, Duration grace) {
+    static final Turn FIRST = first(Duration.ZERO, Duration.ZERO);
+
+    /** The turn of a node that waits for nobody. */
+    static Turn first(Duration slot, Duration grace) {
+        return new Turn(Duration.ZERO, Optional.of(Duration.ZERO), Optional.empty(), slot, grace);
+    }
 
     /** This turn in a race that begins so much later. A node that is off has resumed nobody, so that wait stays. */
     Turn after(Duration lead) {

@@ -131,15 +131,21 @@ final class VictimProgress {
     /** How long the victim is left alone at first; negative: for ever. */
     Duration delay(FencePolicy policy) {
         var base = baseDelay(policy);
-        return base.isNegative() ? base : base.plus(raceWait());
+        return base.isNegative() ? base : base.plus(raceWait(policy));
     }
 
-    private Duration raceWait() {
-        return calledOff ? race.ifOff() : race.later();
+    private Duration raceWait(FencePolicy policy) {
+        return calledOff ? race.ifOff().orElseThrow() : untilOwnTurn(policy);
+    }
+
+    /** A peer that was removed before the token timeout may notice the partition only after it. */
+    private Duration untilOwnTurn(FencePolicy policy) {
+        return removedEarly && !race.later().isZero() ? race.later().plus(policy.token()) : race.later();
     }
 
     Reason delayReason() {
-        return race.why().map(turn -> calledOff ? Reason.RACE_OFF : turn).orElse(delayed);
+        var afterOff = calledOff ? Reason.RACE_OFF : Reason.RACE_UNTESTED;
+        return race.why().map(turn -> calledOff || removedEarly ? afterOff : turn).orElse(delayed);
     }
 
     private Duration baseDelay(FencePolicy policy) {
@@ -166,10 +172,8 @@ final class VictimProgress {
         return stranger.isPresent() ? endOfDelay(policy).flatMap(stranger.get()::notBefore) : firstSlot(policy);
     }
 
-    /** A peer that was removed before the token timeout may notice the partition only after it. */
     private Optional<Moment> firstSlot(FencePolicy policy) {
-        return endOfDelay(policy, race.later())
-                .map(end -> removedEarly && !race.later().isZero() ? end.plus(policy.token()) : end);
+        return endOfDelay(policy, untilOwnTurn(policy));
     }
 
     private Moment startOfSlots(FencePolicy policy) {
@@ -178,8 +182,8 @@ final class VictimProgress {
 
     /** When the second node of a race asks whether the first is off, to be spared the rest of its wait. */
     Optional<Moment> lookDue(FencePolicy policy) {
-        return isUntried() && look.isEmpty() && !removedEarly && race.ifOff().compareTo(race.later()) < 0
-                ? endOfDelay(policy, race.ifOff()) : Optional.empty();
+        return race.ifOff().filter(wait -> wait.compareTo(race.later()) < 0)
+                .filter(_ -> isUntried() && look.isEmpty() && !removedEarly).flatMap(wait -> endOfDelay(policy, wait));
     }
 
     void looks(long query) {
@@ -202,7 +206,7 @@ final class VictimProgress {
 
     /** When the configured delay and the wait for the turn in a race are over; empty: never. */
     Optional<Moment> endOfDelay(FencePolicy policy) {
-        return endOfDelay(policy, raceWait());
+        return endOfDelay(policy, raceWait(policy));
     }
 
     private Optional<Moment> endOfDelay(FencePolicy policy, Duration raceWait) {
@@ -218,7 +222,7 @@ final class VictimProgress {
     /** Its device's "off" has ended the wait for the token. */
     void removedEarly() {
         removedEarly = true;
-        calledOff = true;
+        calledOff = race.ifOff().isPresent();
     }
 
     /** A method has failed. Returns whether it ran early because of "off"; the victim then waits again. */

@@ -17,7 +17,7 @@ import org.quorate.protocol.fence.MethodTime;
 
 class FencingTimesTest {
     private static final FencePolicy.Node NODE = new FencePolicy.Node(new NodeId(2), new NodeName("node2"), 2, "board",
-            false, false, new TreeMap<>(Map.of(1, "board", 2, "pdu")), List.of(), Optional.empty(), false);
+            false, new TreeMap<>(Map.of(1, "board", 2, "pdu")), List.of(), Optional.empty(), false);
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final FencePolicy POLICY = new FencePolicy(SECOND, false, SECOND, SECOND, Optional.empty(), SECOND,
             SECOND, true, false, false, List.of(NODE), List.of());

@@ -116,8 +116,7 @@ class ManyDomainsTest {
 
     private void boot(NodeId node) {
         var nodes = ids().stream().map(id -> new FencePolicy.Node(id, name(id), 1 + id.number() % 2, "plug", false,
-                false, new TreeMap<>(Map.of(1, "plug")), List.of(), Optional.empty(), false))
-                .toList();
+                new TreeMap<>(Map.of(1, "plug")), List.of(), Optional.empty(), false)).toList();
         domains.put(node, new FenceDomain(node, new FencePolicy(Duration.ofSeconds(3), false, Duration.ZERO,
                 Duration.ofSeconds(3), Optional.of(Duration.ofSeconds(5)), Duration.ZERO, Duration.ofSeconds(10),
                 false, false, false, nodes, List.of())));

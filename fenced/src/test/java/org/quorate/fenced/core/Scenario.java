@@ -155,8 +155,8 @@ final class Scenario {
             boolean listens = words.containsKey("kdump");
             var switching = new TreeMap<Integer, String>();
             IntStream.rangeClosed(listens ? 2 : 1, methods).forEach(level -> switching.put(level, plug(first, level)));
-            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, words.containsKey("suspends"),
-                    listens, switching, ids(words, "storage").stream().map(NodeId::number).toList(),
+            nodes.add(new FencePolicy.Node(id(parts[0]), name(parts[0]), methods, first, listens, switching,
+                    ids(words, "storage").stream().map(NodeId::number).toList(),
                     Optional.of(AccessGuard.KEY).filter(_ -> words.containsKey("follows_key")),
                     words.containsKey("suspends")));
         }

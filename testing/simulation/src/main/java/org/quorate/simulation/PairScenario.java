@@ -3,6 +3,7 @@ package org.quorate.simulation;
 import java.time.Duration;
 import java.util.List;
 import org.quorate.simulation.daemon.Site;
+import org.quorate.simulation.fault.Faults;
 import org.quorate.simulation.fault.FenceDeviceFaults;
 import org.quorate.time.Chance;
 
@@ -25,9 +26,11 @@ final class PairScenario {
                     .eventually(new EveryServiceRuns());
         }
         int failing = chance.oneOf(List.of(0, 0, 300));
-        return Scenario.checked(seed, " --pair", chance.permille(500) ? conf : withoutBackup(conf))
+        var splits = Scenario.checked(seed, " --pair", chance.permille(500) ? conf : withoutBackup(conf))
                 .with(site -> slowDown(site, chance)).with(site -> site.fences().failing(failing))
                 .faults(FenceDeviceFaults.splitsOfPair()).eventually(new EveryServiceRuns());
+        // Earlier splits have then timed the devices, so that their "off" counts.
+        return Math.floorMod(seed, 4) == 1 ? splits.faults(Faults.crashes(), FenceDeviceFaults.wrongOff()) : splits;
     }
 
     /** Whether this seed's nodes are virtual machines, which are suspended instead of split. */

@@ -60,6 +60,59 @@ class WrongOffTest {
         }
     }
 
+    @ParameterizedTest(name = "node {0}, devices of {1} s")
+    @CsvSource({"1, 0", "2, 0", "1, 15", "2, 15"})
+    void theOwnerOfAPairWinsASplitInWhichItsUntestedPlugIsWrongAndOff(int owner, int seconds) {
+        Script.play(pair(), script -> {
+            placeAll(script, owner);
+            var fences = script.site().fences();
+            fences.switchWithin(new NodeId(3 - owner), Duration.ofSeconds(seconds));
+            var standby = script.node(3 - owner).machine();
+            int boots = standby.boots();
+            fences.miswire(new NodeId(owner), 1);
+            fences.deny(new NodeId(owner), 1);
+
+            script.isolate(owner);
+
+            script.await("the standby is fenced", () -> !standby.isOn() || standby.boots() > boots);
+            assertThat(runsAll(script, owner)).isTrue();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fence_ipmilan", "fence_virsh"})
+    void aPairDoesNotWaitForAnOwnerThatATestedPlugCallsOff(String agent) {
+        Script.play(pair().replaceAll("fence_\\w+(?=\")", agent), script -> {
+            placeAll(script, 1);
+            script.site().fences().answerAtOnce();
+            var tested = script.node(2).machine();
+            int boots = tested.boots();
+            tested.pause();
+            script.await("the first fencing", () -> !tested.isOn() || tested.boots() > boots);
+            script.runFor(5);
+            placeAll(script, 2);
+
+            tested.powerOff();
+            script.runFor(4);
+
+            assertThat(runsAll(script, 1)).isTrue();
+        });
+    }
+
+    private static String pair() {
+        return Simulation.text("two-nodes.conf").replace("\"600\"", "\"10000\"");
+    }
+
+    private static void placeAll(Script script, int node) {
+        script.startAll();
+        script.site().services().forEach(service -> script.place(service.text(), node));
+        script.runFor(5);
+    }
+
+    private static boolean runsAll(Script script, int node) {
+        return script.site().services().stream().allMatch(service -> script.isStarted(service.text(), node));
+    }
+
     @Test
     void aSavedMachineLosesItsMemoryBeforeItCountsAsFenced() {
         var lines = trace(1, "three-nodes.conf", SETTLED.plusSeconds(60), site -> {
@@ -96,20 +149,15 @@ class WrongOffTest {
     @ParameterizedTest(name = "node {0}")
     @ValueSource(ints = {1, 2})
     void aResumedNodeOfAPairIsOffBeforeItsOwnOrder(int saved) {
-        var conf = Simulation.text("two-nodes.conf").replace("\"600\"", "\"10000\"")
-                .replaceAll("fence_\\w+(?=\")", "fence_virsh");
-        Script.play(conf, script -> {
-            script.startAll();
-            script.site().services().forEach(service -> script.place(service.text(), saved));
-            script.runFor(5);
+        Script.play(pair().replaceAll("fence_\\w+(?=\")", "fence_virsh"), script -> {
+            placeAll(script, saved);
             List.of(ONE, TWO).forEach(node -> script.site().fences().switchWithin(node, PairScenario.SLOWEST_SWITCH));
             int boots = script.node(3 - saved).machine().boots();
 
             script.site().fences().save(new NodeId(saved));
             script.isolate(saved);
 
-            script.await("the other runs all", () -> script.site().services().stream()
-                    .allMatch(service -> script.isStarted(service.text(), 3 - saved)));
+            script.await("the other runs all", () -> runsAll(script, 3 - saved));
             script.runFor(30);
             assertThat(script.node(3 - saved).machine().isOn()).isTrue();
             assertThat(script.node(3 - saved).machine().boots()).isEqualTo(boots);

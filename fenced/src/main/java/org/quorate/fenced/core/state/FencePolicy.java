@@ -70,18 +70,17 @@ public record FencePolicy(
     /**
      * A configured node.
      *
-     * @param methods          how many fence methods it has, 0 or more
-     * @param firstMethod      the fingerprint of the first one; empty without any
-     * @param offWhenSuspended whether that method is known to call a suspended machine off
-     * @param listensFirst     whether that method switches nothing, as fence_kdump
-     * @param switching        the fingerprint of each method that switches the node, by its number from 1
-     * @param storage          the numbers of the methods that leave the node running
-     * @param guard            what its watchdog follows after an override, if it has only storage methods
-     * @param resumable        whether one of its methods resumes it if it is suspended
+     * @param methods      how many fence methods it has, 0 or more
+     * @param firstMethod  the fingerprint of the first one; empty without any
+     * @param listensFirst whether that method switches nothing, as fence_kdump
+     * @param switching    the fingerprint of each method that switches the node, by its number from 1
+     * @param storage      the numbers of the methods that leave the node running
+     * @param guard        what its watchdog follows after an override, if it has only storage methods
+     * @param resumable    whether one of its methods resumes it if it is suspended
      */
-    public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean offWhenSuspended,
-            boolean listensFirst, SortedMap<Integer, String> switching, List<Integer> storage,
-            Optional<AccessGuard> guard, boolean resumable) {
+    public record Node(NodeId id, NodeName name, int methods, String firstMethod, boolean listensFirst,
+            SortedMap<Integer, String> switching, List<Integer> storage, Optional<AccessGuard> guard,
+            boolean resumable) {
         public Node {
             storage = List.copyOf(storage);
             switching = Collections.unmodifiableSortedMap(new TreeMap<>(switching));
@@ -103,7 +102,6 @@ public record FencePolicy(
             }
             return new Node(new NodeId(node.id()), new NodeName(node.name()), node.methods().size(),
                     first.map(FenceMethod::fingerprint).orElse(""),
-                    first.stream().flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff),
                     first.filter(FenceMethod::onlyListens).isPresent(), switching, storage,
                     AccessGuard.of(node, config), node.methods().stream()
                             .flatMap(one -> one.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff));

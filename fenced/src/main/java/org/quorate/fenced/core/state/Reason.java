@@ -29,6 +29,8 @@ public enum Reason {
     RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
     /** A delay's reason: the other half gets the time to give its order, in case its device errs. */
     RACE_OFF("its fence device says that it is off, but if that is wrong, it has the first turn in the fence race"),
+    RACE_UNTESTED("its fence device says that it is off, but that may be a wrong plug until 'quorate drill --fence' has"
+            + " tested it"),
     /** A delay's reason: an order of the other node may be on its way. */
     RACE_NEXT_TURN("it may be alive, so the next method waits for this node's next turn in the fence race"),
 

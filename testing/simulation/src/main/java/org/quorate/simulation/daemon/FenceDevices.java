@@ -78,7 +78,7 @@ public final class FenceDevices {
         lying = true;
     }
 
-    /** From now on, this method of a machine switches a spare outlet, and reports success. */
+    /** From now on, this method switches a spare outlet and reports success. With {@link #deny}, the outlet is off. */
     public void miswire(NodeId node, int level) {
         miswired.put(node, level);
     }
@@ -196,10 +196,10 @@ public final class FenceDevices {
         var login = login(victim);
         if (!answers(by.machine().id(), victim)) {
             end(agent, by, NO_ANSWER, () -> result.accept(failure("the fence device does not answer")));
-        } else if (denies(victim, order.level())) {
-            end(agent, by, login.multipliedBy(2), () -> result.accept(failure("the fence device does not know it")));
         } else if (miswired.getOrDefault(victim, 0) == order.level()) {
             end(agent, by, login.multipliedBy(2), () -> result.accept(new Result(true, false, "agent succeeded")));
+        } else if (denies(victim, order.level())) {
+            end(agent, by, login.multipliedBy(2), () -> result.accept(failure("the fence device does not know it")));
         } else if (order.ifOff() && world.machine(victim).isOn() && !isSaved(victim)) {
             end(agent, by, login, () -> result.accept(failure("the fence device says that it is on")));
         } else {

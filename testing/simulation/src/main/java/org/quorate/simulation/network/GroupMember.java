@@ -175,8 +175,7 @@ public final class GroupMember {
     }
 
     private boolean failsProbe(String member) {
-        return view.orElseThrow().members().size() > 2 && isSilentFor(member, group.token().dividedBy(10).plus(PROBE))
-                && !group.kernelAnswers(this, member);
+        return isSilentFor(member, group.token().dividedBy(10).plus(PROBE)) && !group.kernelAnswers(this, member);
     }
 
     /** A member is known to have no power: if it is still silent, it has failed. */

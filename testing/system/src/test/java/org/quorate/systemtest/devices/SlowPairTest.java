@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.systemtest.devices.imitation.Behaviour;
@@ -65,6 +66,29 @@ class SlowPairTest {
                     + " 192.168.110.22 drop'"));
             assertThat(machines.sh(machines.machine(2), "cat /var/log/cluster/cmand.log"))
                     .contains("amcluster1 has gone on without this node");
+        }
+    }
+
+    /** A vCenter calls a suspended machine off too, so the fencing starts the machine for a moment. */
+    @ParameterizedTest
+    @EnumSource(names = {"REDFISH", "VCENTER"})
+    @Tag("nightly")
+    void theStandbyDoesNotWaitForAnOwnerThatIsOffOnceADrillHasTestedThePlug(DeviceType type) throws Exception {
+        try (var bench = Bench.boot(folder, type, "off-" + type)) {
+            bench.createCluster("");
+            var machines = bench.machines();
+            Blade owner = machines.machine(2);
+            Blade standby = machines.machine(1);
+            bench.succeeds(standby, "drill --fence --force --node " + Bench.nameOf(owner));
+            bench.succeeds(owner, "service move web " + Bench.nameOf(owner));
+            bench.succeeds(standby, "check --now -t 20");
+            int known = bench.fencedLog(standby).length();
+
+            owner.powerOff();
+
+            bench.await("the failover", () -> machines.process(standby).isPresent());
+            assertThat(bench.fencedLog(standby).substring(known)).doesNotContain("waits at most")
+                    .containsSubsequence("its fence device says that it is off", "if it is still off", "success");
         }
     }
 

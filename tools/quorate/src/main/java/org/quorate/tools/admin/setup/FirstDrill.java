@@ -27,8 +27,8 @@ record FirstDrill(ClusterConfig config) {
                 .allMatch(daemon -> daemon.attribute("race_delay").isEmpty());
         boolean resumes = config.nodes().stream().flatMap(node -> node.methods().stream())
                 .flatMap(method -> method.devices().stream()).anyMatch(FenceDevice::callsSuspendedOff);
-        return !guesses ? List.of(test) : List.of(test, "    Without such a drill, which times the devices, a failover"
-                + " after a hang waits about " + (resumes ? 43 : 22) + " s longer than the token timeout.");
+        return !guesses ? List.of(test) : List.of(test, "    Without such a drill, which tests and times the devices, a"
+                + " failover waits about " + (resumes ? 43 : 22) + " s longer than the token timeout.");
     }
 
     /**
