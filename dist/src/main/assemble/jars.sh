@@ -14,6 +14,7 @@ if [ "$console" = yes ]; then
     cp "$source"/conga/target/lib/*.jar "$source/conga/target/quorate-conga.jar" .
 fi
 cp "$target"/lib/*.jar .
+"$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.StackMaps picocli.jar
 
 # class_path JAR...: writes the file "manifest". A line that starts with a space continues the one before.
 class_path() {
@@ -67,7 +68,7 @@ done
 class_path "$@"
 jar --create --file quorate-dist.jar --manifest manifest
 class_path quorate-tools.jar quorate-common.jar jackson-core.jar jackson-dataformat-cbor.jar woodstox-core.jar \
-    stax2-api.jar slf4j-api.jar logback-classic.jar logback-core.jar java-diff-utils.jar jline-terminal.jar
+    stax2-api.jar slf4j-api.jar logback-classic.jar logback-core.jar java-diff-utils.jar jline-terminal.jar picocli.jar
 jar --create --file quorate-commands.jar --manifest manifest
 
 "$java" -XX:TieredStopAtLevel=1 -cp "$target/classes" org.quorate.dist.InstalledJars "$lib" ./*.jar

@@ -17,8 +17,8 @@ import java.util.jar.Manifest;
 /**
  * Copies jars into the installation tree: {@code InstalledJars DIRECTORY JAR...}
  *
- * <p>Quorate's own jars lose what depends on the builder: file modes, times, the order of entries and the version of
- * the JDK. Other jars stay unchanged.
+ * <p>The jars that the build has written lose what depends on the builder: file modes, times, the order of entries and
+ * the version of the JDK. Those are Quorate's own, and the one with {@link StackMaps}. Other jars stay unchanged.
  */
 public final class InstalledJars {
     // Any moment will do if it is always the same: caches are bound to it.
@@ -36,7 +36,7 @@ public final class InstalledJars {
 
     static void copy(Path jar, Path copy) throws IOException {
         try (var in = new JarFile(jar.toFile())) {
-            if (copy.getFileName().toString().startsWith("quorate-")) {
+            if (copy.getFileName().toString().matches("quorate-.*|picocli.jar")) {
                 rewrite(in, copy);
             } else {
                 Files.copy(jar, copy);

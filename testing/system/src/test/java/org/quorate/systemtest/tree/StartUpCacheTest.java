@@ -35,6 +35,7 @@ class StartUpCacheTest {
         assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.CcsTool", "ccs_tool", "help");
         assertThatClassesComeFromTheCache(TREE, "tools.aot", "org.quorate.tools.admin.QuorateMain",
                 "quorate", "status");
+        assertThatClassesComeFromTheCache(TREE, "tools.aot", "picocli.CommandLine", "quorate", "help");
         assertThatClassesComeFromTheCache(TREE, "status.aot", "org.quorate.tools.Clustat", "clustat", "-v");
         assertThatClassesComeFromTheCache(TREE, "config.aot", "org.quorate.tools.CcsTest", "ccs_test", "-V");
     }

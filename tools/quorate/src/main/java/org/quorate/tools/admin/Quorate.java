@@ -9,31 +9,9 @@ import org.quorate.cli.GarbledArguments;
 import org.quorate.config.xml.Problem;
 import org.quorate.config.xml.Spelling;
 import org.quorate.system.Version;
-import org.quorate.tools.admin.agents.AgentsCommand;
 import org.quorate.tools.admin.change.WrongInput;
-import org.quorate.tools.admin.check.AcceptCommand;
 import org.quorate.tools.admin.check.CheckCommand;
-import org.quorate.tools.admin.config.ConfigCommand;
-import org.quorate.tools.admin.fence.FenceCommand;
-import org.quorate.tools.admin.history.HistoryCommand;
-import org.quorate.tools.admin.history.LogProbe;
-import org.quorate.tools.admin.node.DaemonsCommand;
-import org.quorate.tools.admin.node.DestroyCommand;
-import org.quorate.tools.admin.node.HandsOffCommand;
-import org.quorate.tools.admin.node.NodeCommand;
-import org.quorate.tools.admin.node.WhyCommand;
-import org.quorate.tools.admin.postgres.PostgresCommand;
-import org.quorate.tools.admin.report.ReportCommand;
-import org.quorate.tools.admin.service.ServiceCommand;
-import org.quorate.tools.admin.setup.FenceProbe;
-import org.quorate.tools.admin.setup.FirewallCommand;
-import org.quorate.tools.admin.setup.PlatformProbe;
-import org.quorate.tools.admin.setup.PortProbe;
-import org.quorate.tools.admin.setup.SetupCommand;
 import org.quorate.tools.admin.status.StatusCommand;
-import org.quorate.tools.admin.walk.DrillCommand;
-import org.quorate.tools.admin.walk.Driver;
-import org.quorate.tools.admin.walk.PatchCommand;
 import org.quorate.tools.cli.Errno;
 import org.quorate.tools.cli.JsonText;
 import org.quorate.tools.cli.Table;
@@ -47,7 +25,7 @@ import picocli.CommandLine.ParameterException;
 public final class Quorate {
     private static final String JSON = "--json";
 
-    private Quorate() {}
+    Quorate() {}
 
     static final class VersionLine implements CommandLine.IVersionProvider {
         @Override
@@ -70,27 +48,15 @@ public final class Quorate {
 
     /** The command with all its sub-commands, ready to be executed. */
     public static CommandLine commandLine() {
-        return commandLine(List.of());
+        return withHandlers(CommandTree.whole());
     }
 
-    /** The same with only the sub-command that these words begin with, since each takes time to be read. */
+    /** The same with what these words need of the sub-commands. */
     static CommandLine commandLine(List<String> words) {
-        var all = List.of(StatusCommand.class, CheckCommand.class, HistoryCommand.class, ServiceCommand.class,
-                NodeCommand.class, FenceCommand.class, PostgresCommand.class, ConfigCommand.class,
-                HandsOffCommand.Pause.class, HandsOffCommand.Resume.class,
-                DaemonsCommand.Start.class, DaemonsCommand.Stop.class, AgentsCommand.class, AcceptCommand.class,
-                DrillCommand.class, Driver.class,
-                SetupCommand.class, FirewallCommand.class, ReportCommand.class, DemoCommand.class, DestroyCommand.class,
-                Overview.HelpCommand.class, Completion.class,
-                Completion.NextNames.class, PortProbe.class, FenceProbe.class, PlatformProbe.class, LogProbe.class);
-        var named = all.stream().filter(type -> words.indexOf(type.getAnnotation(Command.class).name()) == 0).toList();
-        var line = new CommandLine(new Quorate());
-        (named.isEmpty() ? all : named).forEach(line::addSubcommand);
-        if (named.isEmpty()) {
-            Overview.install(line);
-        }
-        Optional.ofNullable(line.getSubcommands().get("node"))
-                .ifPresent(node -> node.addSubcommand(PatchCommand.class).addSubcommand(WhyCommand.class));
+        return withHandlers(CommandTree.forWords(words));
+    }
+
+    private static CommandLine withHandlers(CommandLine line) {
         // Otherwise "stop" in "cluster stop" would be read as our command.
         Stream.concat(Stream.of(line), line.getSubcommands().values().stream())
                 .forEach(one -> one.getCommandSpec().parser().stopAtUnmatched(!one.getSubcommands().isEmpty()));

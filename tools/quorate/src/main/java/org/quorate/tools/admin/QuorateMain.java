@@ -4,10 +4,7 @@ import java.util.List;
 import org.quorate.tools.admin.status.PlainStatus;
 import org.quorate.tools.cli.Program;
 
-/**
- * The entry of {@code quorate}. It names no class of picocli, so that it fits into the start-up cache, and a plain
- * {@code quorate status} opens no jar.
- */
+/** The entry of {@code quorate}. A plain {@code quorate status} gets by without the parser. */
 public final class QuorateMain {
     private QuorateMain() {}
 

@@ -3,16 +3,34 @@ package org.quorate.tools.admin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.quorate.system.Paths;
 import org.quorate.tools.TrainingCommands;
-import org.quorate.tools.admin.check.HealthReport;
 import org.quorate.tools.admin.status.PlainStatus;
 import org.quorate.tools.cli.Program;
 
 /** Runs the common commands in one JVM to train the start-up cache, which links only the lambdas that have run. */
 public final class Training {
+    /** Each prediction takes seconds without its own cache, so there are few. */
+    private static final String LINES = """
+            help
+            service move --help
+            status training
+            check -v
+            history
+            history --json
+            service why training
+            node why amcluster1
+            config show
+            config history
+            fence list
+            agents ip
+            node drain --dry-run amcluster1
+            service restart --timeout 20s training
+            service add --force --timeout 20s added autostart=0 script file=/bin/false
+            config diff
+            """;
+
     private Training() {}
 
     /**
@@ -29,12 +47,10 @@ public final class Training {
             TrainingCommands.readConfiguration(Paths.ofSystem(), System.out, System.err);
         }
         if (List.of(arguments).containsAll(List.of("status", "config"))) {
-            // Not through its command line: picocli is not on this class path.
-            var report = HealthReport.of(Paths.ofSystem(), Duration.ofSeconds(10), System.currentTimeMillis());
-            System.out.println(report.text(true) + "\n" + report.json());
             load(QuorateMain.class.getName());
             PlainStatus.run(List.of("status"), System.out);
             PlainStatus.run(List.of("status", "--json"), System.out);
+            LINES.lines().forEach(line -> Quorate.run(List.of(line.split(" "))));
         }
         Program.exit(0);
     }

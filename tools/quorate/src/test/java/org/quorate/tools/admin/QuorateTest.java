@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.health.ProblemKind;
 import org.quorate.wording.Phrase;
 import org.quorate.wording.Wording;
+import picocli.CommandLine;
 
 class QuorateTest {
     @Test
@@ -62,6 +63,28 @@ class QuorateTest {
         assertThat(out.toString()).contains(text);
     }
 
+    @Test
+    void theWordsOfACommandGiveItTheHelpThatItHasAmongAll() {
+        assertThat(withAllBelow(Quorate.commandLine())).hasSizeGreaterThan(60).allSatisfy(command -> {
+            var words = List.of((command.getCommandSpec().qualifiedName() + " --help").split(" "));
+            var typed = words.subList(1, words.size());
+
+            assertThat(Quorate.commandLine(typed).parseArgs(typed.toArray(String[]::new)).asCommandLineList().getLast()
+                    .getUsageMessage()).isEqualTo(command.getUsageMessage());
+        });
+    }
+
+    @Test
+    void onlyTheCommandThatRunsIsRead() {
+        assertThat(withAllBelow(Quorate.commandLine(List.of("service", "move", "stop"))))
+                .map(CommandLine::getCommandName).containsExactly("quorate", "service", "move");
+    }
+
+    private static Stream<CommandLine> withAllBelow(CommandLine command) {
+        return Stream.concat(Stream.of(command),
+                command.getSubcommands().values().stream().flatMap(QuorateTest::withAllBelow));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         frobnicate                                      | frobnicate
@@ -102,9 +125,8 @@ class QuorateTest {
         """)
     void wrongUsageIsOneLineWithoutPasswords(String line, String message) {
         var err = new StringWriter();
-        var command = Quorate.commandLine().setErr(new PrintWriter(err));
-        assertThat(command.execute(line.replaceAll("(?<= )a\\b(?!-)", "127.0.0.1")
-                .replaceAll("(?<= )b\\b", "127.0.0.2").split(" "))).isEqualTo(2);
+        var words = line.replaceAll("(?<= )a\\b(?!-)", "127.0.0.1").replaceAll("(?<= )b\\b", "127.0.0.2").split(" ");
+        assertThat(Quorate.commandLine(List.of(words)).setErr(new PrintWriter(err)).execute(words)).isEqualTo(2);
         assertThat(err.toString().replace("127.0.0.1", "a").replace("127.0.0.2", "b"))
                 .hasLineCount(1).contains(message).doesNotContain("hunter2");
     }

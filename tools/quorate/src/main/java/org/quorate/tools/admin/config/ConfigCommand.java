@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command lines of {@code quorate config}. */
-@Command(name = "config", description = "Show, compare, edit, apply or roll back cluster.conf.")
+@Command(name = "config", addMethodSubcommands = false,
+        description = "Show, compare, edit, apply or roll back cluster.conf.")
 public final class ConfigCommand {
     @Spec
     private CommandSpec spec;

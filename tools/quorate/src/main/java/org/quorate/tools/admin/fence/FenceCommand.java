@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command lines of {@code quorate fence}. */
-@Command(name = "fence", description = "List, change or test the fence devices, or confirm that a node is off.")
+@Command(name = "fence", addMethodSubcommands = false,
+        description = "List, change or test the fence devices, or confirm that a node is off.")
 public final class FenceCommand {
     @Spec
     private CommandSpec spec;

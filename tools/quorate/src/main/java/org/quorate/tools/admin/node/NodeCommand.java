@@ -12,7 +12,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The command lines of {@code quorate node}. */
-@Command(name = "node", description = "Add, remove, drain, patch or fence a node, or ask why it was lost.")
+@Command(name = "node", addMethodSubcommands = false,
+        description = "Add, remove, drain, patch or fence a node, or ask why it was lost.")
 public final class NodeCommand {
     private static final String NODE = "NODE";
 

@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command lines of {@code quorate postgres}. */
-@Command(name = "postgres", description = "Change the settings of a replicated database, or clone or promote a copy.")
+@Command(name = "postgres", addMethodSubcommands = false,
+        description = "Change the settings of a replicated database, or clone or promote a copy.")
 public final class PostgresCommand {
     private static final String SERVICE = "SERVICE";
     private static final String NODE = "NODE";

@@ -45,7 +45,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** The command lines of {@code quorate service}. */
-@Command(name = "service", description = "Add, change, start, stop, move or explain a service.")
+@Command(name = "service", addMethodSubcommands = false,
+        description = "Add, change, start, stop, move or explain a service.")
 public final class ServiceCommand {
     private static final String SERVICE = "SERVICE";
     private static final String NODE = "NODE";
