@@ -2,6 +2,7 @@ package org.quorate.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.OptionalLong;
 import org.quorate.wire.codec.Codecs;
 import org.quorate.wire.codec.InvalidValueException;
 import tools.jackson.core.JacksonException;
@@ -48,6 +49,15 @@ public final class Cbor {
             throw new MalformedFrameException(firstLine(invalid), invalid);
         } catch (IOException | RuntimeException unreadable) {
             throw new MalformedFrameException("no " + type.getSimpleName() + ": " + firstLine(unreadable), unreadable);
+        }
+    }
+
+    /** One number of a record, which is much faster than reading all of it. Empty if the bytes have none such. */
+    public static OptionalLong numberIn(byte[] payload, String component) {
+        try {
+            return Codecs.numberIn(payload, component);
+        } catch (IOException unreadable) {
+            return OptionalLong.empty();
         }
     }
 

@@ -61,6 +61,16 @@ class CborTest {
     }
 
     @Test
+    void readsOneNumberAlone() {
+        byte[] bytes = Cbor.write(EVERYTHING);
+
+        assertThat(Cbor.numberIn(bytes, "large")).hasValue(EVERYTHING.large());
+        assertThat(Cbor.numberIn(bytes, "absent")).isEmpty();
+        assertThat(Cbor.numberIn(bytes, "text")).isEmpty();
+        assertThat(Cbor.numberIn(new byte[0], "large")).isEmpty();
+    }
+
+    @Test
     void defaultsMissingComponents() throws Exception {
         var nothing = Cbor.read(bytes("bfff"), Everything.class);
         assertThat(nothing).isEqualTo(new Everything(false, 0, 0, null, null, null, null, null, null, null, null,

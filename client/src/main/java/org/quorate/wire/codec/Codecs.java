@@ -5,6 +5,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JsonGenerator;
@@ -34,6 +35,17 @@ public final class Codecs {
     /** Reads the value at the start of these bytes. */
     public <T> T read(byte[] bytes, Class<T> type) throws IOException {
         return type.cast(of(type).read(new CborReader(bytes)));
+    }
+
+    /** Reads one number of the map at the start of these bytes. */
+    public static OptionalLong numberIn(byte[] bytes, String key) throws IOException {
+        var in = new CborReader(bytes);
+        for (var entries = in.beginMap(); entries.next(); in.skip()) {
+            if (in.readKey().equals(key)) {
+                return OptionalLong.of(in.readLong());
+            }
+        }
+        return OptionalLong.empty();
     }
 
     boolean isBare(Class<?> type) {

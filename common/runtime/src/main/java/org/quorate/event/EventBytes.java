@@ -42,7 +42,7 @@ public final class EventBytes {
     /** All entries that can be read, in their order. */
     public static List<Recorded> read(byte[] bytes) {
         var all = new ArrayList<Recorded>();
-        scan(bytes, (entry, _) -> parse(entry).ifPresent(all::add));
+        scan(bytes, (payload, _) -> decode(payload, Entry.class).flatMap(EventBytes::parse).ifPresent(all::add));
         return all;
     }
 
@@ -54,22 +54,27 @@ public final class EventBytes {
      */
     public record Selection(byte[] bytes, long firstMillis, int damagedBytes) {}
 
-    /** Selects the entries from a time on. It does not decode their events, and so needs little memory. */
+    /** Selects the entries from a time on. It reads only their times, and so needs little time and memory. */
     public static Selection since(byte[] bytes, long sinceMillis) {
         var kept = new ByteArrayOutputStream();
         var first = new ArrayList<Long>(1);
         var damage = new Damage();
-        scan(bytes, (entry, whole) -> {
-            damage.upTo(whole, entry.at() >= sinceMillis);
-            // What a node finds after a boot is dated back, perhaps to a time without a record.
-            if (first.isEmpty() && !EventKinds.typeOf(entry.kind()).equals(Optional.of(ClusterEvent.Noticed.class))) {
-                first.add(entry.at());
+        scan(bytes, (payload, whole) -> Cbor.numberIn(payload, "at").ifPresent(at -> {
+            damage.upTo(whole, at >= sinceMillis);
+            if (first.isEmpty() && !isDatedBack(payload)) {
+                first.add(at);
             }
-            if (entry.at() >= sinceMillis) {
+            if (at >= sinceMillis) {
                 kept.write(bytes, whole.position(), whole.remaining());
             }
-        });
+        }));
         return new Selection(kept.toByteArray(), first.isEmpty() ? 0 : first.getFirst(), damage.inAllOf(bytes));
+    }
+
+    /** What a node finds after a boot is dated back, perhaps to a time without a record. */
+    private static boolean isDatedBack(byte[] payload) {
+        return decode(payload, Entry.class).flatMap(entry -> EventKinds.typeOf(entry.kind()))
+                .equals(Optional.of(ClusterEvent.Noticed.class));
     }
 
     /** The bytes from the first intact entry on, for a string that begins in the middle of a file. */
@@ -102,15 +107,15 @@ public final class EventBytes {
         }
     }
 
-    /** Gives each intact entry, with its place in the bytes. */
-    private static void scan(byte[] bytes, BiConsumer<Entry, ByteBuffer> each) {
+    /** Gives the payload of each intact entry, with the entry's place in the bytes. */
+    private static void scan(byte[] bytes, BiConsumer<byte[], ByteBuffer> each) {
         var buffer = ByteBuffer.wrap(bytes);
         int at = 0;
         while (at + HEADER_BYTES <= bytes.length) {
             var payload = payloadAt(buffer, at);
             var whole = ByteBuffer.wrap(bytes, at, payload.map(found -> HEADER_BYTES + found.length).orElse(1));
             at += whole.remaining();
-            payload.flatMap(found -> decode(found, Entry.class)).ifPresent(entry -> each.accept(entry, whole));
+            payload.ifPresent(found -> each.accept(found, whole));
         }
     }
 

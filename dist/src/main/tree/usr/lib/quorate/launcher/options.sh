@@ -25,7 +25,8 @@ command_options() {
     case "$name $*" in
         # The assertions of the cores guard real services, and cost a tenth of a prediction.
         what-if*) options="$options -XX:CompileThresholdScaling=1 -Xms96m -da:org.quorate..." ;;
-        ccs_config_validate* | 'ccs_tool update'*) options="$options -XX:CompileThresholdScaling=1" ;;
+        ccs_config_validate* | 'ccs_tool update'* | 'quorate history'* | 'quorate node why'*)
+            options="$options -XX:CompileThresholdScaling=1" ;;
     esac
     # Java loads all classes of a cache, so commands that only talk to a daemon have smaller ones.
     case "$name $*" in
