@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.protocol.rgmanager.RgReply;
 import org.quorate.protocol.rgmanager.RgRequest;
 import org.quorate.protocol.rgmanager.ServiceName;
@@ -23,7 +25,11 @@ class FrozenChangeTest {
     }
 
     private void pass() {
-        world.runUntil(world.now().plus(Duration.ofSeconds(20)));
+        pass(world);
+    }
+
+    private static void pass(World in) {
+        in.runUntil(in.now().plus(Duration.ofSeconds(20)));
     }
 
     private RgReply act(ServiceRequest request) {
@@ -70,6 +76,35 @@ class FrozenChangeTest {
         act(ServiceRequest.UNFREEZE);
         act(ServiceRequest.STOP_USER);
         assertThat(world.node(1).running).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}, central processing: {1}")
+    @CsvSource({"FREEZE, 0", "FREEZE, 1", "STOP_USER, 0", "STOP_USER, 1"})
+    void noOtherNodeStartsAServiceBesideWhatRunsByAnOlderConfiguration(ServiceRequest holding, int central) {
+        String rules = "central_processing='" + central + "'";
+        var trio = new World(new Random(1), 3, () -> Fixture.configuration(1, 3, rules, text("10.0.0.1", "0")));
+        pass(trio);
+        var owner = trio.node(trio.holder(WEB));
+        var other = trio.node(owner.id % 3 + 1);
+        trio.exitCodes.put("stop ip:10.0.0.1", 1);
+        trio.ask(owner, new RgRequest.Act(holding, WEB, 0, false));
+        pass(trio);
+        trio.configure(() -> Fixture.configuration(2, 3, rules, text("10.0.0.2", "0")));
+        pass(trio);
+        trio.crashManager(owner);
+        trio.startManager(owner);
+        pass(trio);
+        assertThat(owner.running.get(WEB)).contains("service:web/ip:10.0.0.1");
+        assertThat(trio.holder(WEB)).isEqualTo(owner.id);
+
+        trio.exitCodes.clear();
+        for (var request : List.of(ServiceRequest.UNFREEZE, ServiceRequest.DISABLE, ServiceRequest.ENABLE)) {
+            trio.ask(other, new RgRequest.Act(request, WEB, other.id, false));
+            pass(trio);
+        }
+
+        assertThat(owner.running).isEmpty();
+        assertThat(other.running.get(WEB)).containsExactly("service:web", "service:web/ip:10.0.0.2");
     }
 
     @Test

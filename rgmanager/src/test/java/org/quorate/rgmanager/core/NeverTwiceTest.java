@@ -63,15 +63,6 @@ class NeverTwiceTest {
         eachSeed(SEEDS, new Rules("", ""));
     }
 
-    /** Frozen, or not stopped as a whole, it ran by an older configuration than the manager after the next start. */
-    @Test
-    void norWhereItRunsByAnOlderConfiguration() {
-        seed(60557, new Rules("", ""));
-        seed(61847, new Rules("", ""));
-        seed(3295, CENTRAL);
-        seed(60861, SCRIPTS);
-    }
-
     @Test
     void norWhereOneMemberDecidesAndScriptsHaveTheirSay() {
         eachSeed(SEEDS / 2, CENTRAL);
