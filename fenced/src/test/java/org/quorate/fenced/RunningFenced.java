@@ -42,7 +42,7 @@ abstract class RunningFenced {
     void configure(int version, String agent) throws IOException {
         Files.writeString(paths.clusterConf(), """
                 <cluster name="test" config_version="%d">
-                  <fence_daemon post_join_delay="0" race_delay="5"/>
+                  <fence_daemon post_join_delay="0" race_delay="1"/>
                   <cman two_node="1" expected_votes="1"/>
                   <clusternodes>
                     <clusternode name="node1" nodeid="1"><fence/></clusternode>

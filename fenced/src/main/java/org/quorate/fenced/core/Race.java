@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.fenced.core.state.DomainView;
 import org.quorate.fenced.core.state.FenceMessage.Present;
 import org.quorate.fenced.core.state.FencePolicy;
 import org.quorate.fenced.core.state.Reason;
@@ -23,7 +24,8 @@ import org.quorate.protocol.fence.HeadStart;
  * <p>The split may come between the telling of a number and its hearing, so the halves may know different numbers.
  * A node therefore remembers all its numbers that the other has not confirmed. Where they would lead to different
  * answers it goes neither first nor second but at a moment of its own, and the two nodes at different ones: whatever
- * the other heard, no two of the four moments that are possible then are the same.
+ * the other heard, no two of the four moments that are possible then are the same. A node that has never heard the
+ * other's number, as just after its start, comes after all of those.
  */
 final class Race {
     /** What may come between a decision and the agent's first word to the device. */
@@ -41,6 +43,8 @@ final class Race {
     private final SortedSet<NodeId> prompt = new TreeSet<>();
     /** The other member of the last epoch that had others; empty if it had several. */
     private Optional<Member> rival = Optional.empty();
+    /** Whether only this node was in the fence domain in that epoch, so that the other cannot have heard its number. */
+    private boolean rivalKnowsNothing;
     /** The number of services running here, as rgmanager last reported it. */
     private int count;
     /** Grows by one with each change of {@link #count}. */
@@ -59,6 +63,7 @@ final class Race {
         var peers = epoch.members().stream().filter(member -> !member.id().equals(self)).toList();
         if (!peers.isEmpty()) {
             rival = peers.size() == 1 ? Optional.of(peers.getFirst()) : Optional.empty();
+            rivalKnowsNothing = epoch.groupMembers(DomainView.GROUP).equals(List.of(self));
         }
     }
 
@@ -181,6 +186,10 @@ final class Race {
 
     private Turn turn(NodeId other, Duration slot, Duration unsure, Optional<Duration> ifOff, Duration grace) {
         assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
+        if (!slot.isZero() && isInTheDark(other)) {
+            return new Turn(slot.multipliedBy(isLower(other) ? 4 : 5), ifOff, Optional.of(Reason.RACE_UNHEARD), slot,
+                    grace);
+        }
         if (slot.isZero() || isFirst(lowestUnconfirmed, other)) {
             return Turn.first(slot, grace);
         }
@@ -188,6 +197,11 @@ final class Race {
         var later = firstAtMost ? unsure : slot;
         return new Turn(later, ifOff.map(wait -> Collections.min(List.of(wait, later))),
                 Optional.of(firstAtMost ? Reason.RACE_UNSURE : Reason.RACE_SECOND), slot, grace);
+    }
+
+    /** Whether the other may take itself for the first by a number that has not arrived here. */
+    private boolean isInTheDark(NodeId other) {
+        return !others.containsKey(other) && lowestUnconfirmed == 0 && !rivalKnowsNothing;
     }
 
     private boolean isFirst(int own, NodeId other) {

@@ -28,6 +28,7 @@ public enum Reason {
     /** A delay's reason: the halves may know different numbers of services. */
     RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
     /** A delay's reason: the other half gets the time to give its order, in case its device errs. */
+    RACE_UNHEARD("it may be alive, and had not yet told this node its place in the fence race"),
     RACE_OFF("its fence device says that it is off, but if that is wrong, it has the first turn in the fence race"),
     RACE_UNTESTED("its fence device says that it is off, but that may be a wrong plug until 'quorate drill --fence' has"
             + " tested it"),

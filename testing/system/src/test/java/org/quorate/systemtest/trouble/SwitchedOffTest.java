@@ -64,6 +64,7 @@ class SwitchedOffTest {
             host.with("""
                     <cluster name="network" config_version="1">
                       <cman two_node="1" expected_votes="1"/>
+                      <fence_daemon race_delay="1"/>
                       <totem token="%d"/>
                       <clusternodes>
                         <clusternode name="10.77.0.1" nodeid="1">
