@@ -47,7 +47,7 @@ async function timed({ machine, daemon, line }, text, cause) {
 
 async function importsTheCluster() {
   await importCluster();
-  const { problems } = JSON.parse(await sh(1, 'quorate check --json; :'));
+  const { problems } = JSON.parse(await sh(1, 'quorate check --json --timeout 20; :'));
   assert.ok(problems.some((one) => one.severity === 'notice'));
   for (const { title } of problems) await see(title);
   await inspectInBothLanguages('well');
