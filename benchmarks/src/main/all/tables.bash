@@ -53,7 +53,7 @@ pair_tables() {
     heading 'Two nodes' 'Outage, s' Quorate Pacemaker
     pair_row 'Power cut' crash 1000
     pair_row Hang panic 1000
-    pair_row "Hang, before Quorate has timed the fence devices" untimed 1000
+    pair_row "Hang, before a drill has tested the fence devices" untimed 1000
     heading 'A planned move and a killed process' 'Outage, ms' Quorate Pacemaker
     pair_row 'Planned move to a node that has just booted' move 1
     pair_row "The same by Quorate's agents alone, without a manager" agents 1
@@ -100,7 +100,30 @@ size_table() {
     line "From a node's failure until its third of the services has started elsewhere, s" \
         "$(seconds size 'from a power cut')"
     line "\`clustat\` with 1,000 services, s" "$(seconds size clustat)"
-    line "\`quorate check\` with 1,000 services, s" "$(seconds size 'quorate check')"
+}
+
+# command_time SERVICES LINE: of the first command that begins so.
+command_time() { awk -v line="  $2 " 'index($0, line) == 1 { print $NF; exit }' "$out/commands/$1"; }
+
+# command_row WORDS [TWIN]
+command_row() {
+    line "\`quorate $1\`" "$(command_time 2 "quorate $1")" "$(command_time 1000 "quorate $1")" \
+        "${2:+\`$2\`: $(command_time 2 "$2")}"
+}
+
+commands_table() {
+    heading Commands 'Command, s' '2 services' '1,000 services' "Pacemaker's, with 2"
+    command_row help 'pcs --help'
+    command_row status 'pcs status'
+    command_row check
+    command_row history 'pcs stonith history'
+    command_row 'service why' 'crm_resource --why'
+    command_row 'node why'
+    command_row 'config show' 'pcs config show'
+    command_row 'node drain --dry-run' 'crm_simulate -LR --node-down'
+    command_row 'service move' 'pcs resource move'
+    command_row 'service restart' 'pcs resource restart'
+    command_row 'service add' 'pcs resource create'
 }
 
 # release_row TITLE BEFORE NOW
@@ -126,6 +149,7 @@ tables() {
     ! has watchdog failover || watchdog_table
     ! has postgres || postgres_table
     ! has size || size_table
+    ! has commands || commands_table
     ! has release size || release_table
 }
 

@@ -1,5 +1,5 @@
 #!/bin/bash
-# the whole run for docs/benchmarks.md, in parts: failover, device, pair, watchdog, postgres, size, release; then page
+# the whole run for docs/benchmarks.md, in parts that the head of this script lists
 #
 #   all.sh SOURCE-TREE INSTALLED-TREE [PART...]      without a word, all but page
 #
@@ -9,6 +9,7 @@
 #   watchdog   three nodes without fence devices
 #   postgres   PostgreSQL beside Patroni
 #   size       the memory of an idle node, and 1,000 services
+#   commands   the sub-commands of quorate with 2 and 1,000 services, and their twins with 2
 #   release    the memory, the start of 1,000 services and the locks beside the last release; needs size
 #   page       measures nothing, and puts the tables into docs/benchmarks.md
 #
@@ -66,6 +67,11 @@ sizes() {
 
 part_size() { sizes "$tree" | tee "$out/$part/said"; }
 
+part_commands() {
+    SERVICES=2 script commands "$tree" | tee "$out/$part/2"
+    SERVICES=1000 script commands "$tree" quorate | tee "$out/$part/1000"
+}
+
 part_release() {
     local former copy=$out/tree-${RELEASE:-b9f518ce}
     former=$(sh "$source/testing/system/src/test/site/former.sh" "$source" "${RELEASE:-b9f518ce}")
@@ -82,7 +88,7 @@ part_release() {
     script locks "$tree" first | tee "$out/$part/locks"
 }
 
-[ $# != 0 ] || set -- failover device pair watchdog postgres size release
+[ $# != 0 ] || set -- failover device pair watchdog postgres size commands release
 for part; do
     [ "$part" = page ] || declare -F "part_$part" > /dev/null || fail "there is no part $part; see the head of $0"
 done

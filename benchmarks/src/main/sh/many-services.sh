@@ -1,5 +1,5 @@
 #!/bin/bash
-# many services on three nodes: quorate (update, clustat, check, one more, idling, power cut), pacemaker (update)
+# many services on three nodes: quorate (update, clustat, one more, idling, power cut), pacemaker (update)
 #
 #   many-services.sh SOURCE-TREE INSTALLED-TREE [quorate|pacemaker]...      both without a word
 #
@@ -13,18 +13,6 @@ tree=$2
 shift 2
 work=$source/benchmarks/target/many-services
 . "$source/benchmarks/src/main/site/clusters.bash"
-
-# resources COUNT: Pacemaker's section of that name. The checks have the interval of our script agent.
-resources() {
-    local n
-    echo '<resources><primitive id="fencing" class="stonith" type="fence_pulled"><instance_attributes id="options">'
-    echo '<nvpair id="hosts" name="pcmk_host_list" value="p1 p2 p3"/></instance_attributes></primitive>'
-    for ((n = 1; n <= $1; n++)); do
-        echo "<primitive id=\"s$n\" class=\"lsb\" type=\"mark$n\"><operations>"
-        echo "<op id=\"s$n-monitor\" name=\"monitor\" interval=\"30s\"/></operations></primitive>"
-    done
-    echo '</resources>'
-}
 
 # Clock ticks that the daemons of q1 and q2, which outlive the run, have used so far: their own, and their agents'.
 ticks() {
@@ -73,7 +61,6 @@ quorate() {
     costing update "from the update until all have started" 2 "$services"
     echo "  services on each node: $(loads | xargs)"
     row "clustat, median of 5" "$(median_time clustat) / 1000000"
-    row "quorate check, median of 5" "$(median_time quorate check -t 30) / 1000000"
     update "from an update until one more has started" 3 $((services + 1))
     costing idle "${SECONDS_IDLE:-30}"
     lost=$(site enter q1 clustat | grep -c ' q3 .*started')
@@ -92,13 +79,4 @@ pacemaker() {
     tear_down
 }
 
-[ $# != 0 ] || set -- quorate pacemaker
-for suite in "$@"; do
-    for services in ${SERVICES:-100 1000}; do
-        case $suite in
-            quorate) quorate ;;
-            pacemaker) pacemaker ;;
-            *) fail "unknown suite $suite; use quorate or pacemaker" ;;
-        esac
-    done
-done
+for_each_size "100 1000" "$@"

@@ -102,6 +102,11 @@ loads() { site enter q1 clustat | awk '$3 == "started" { load[$2]++ } END { for 
 # start_quorate: the hosts from q1 on form a cluster.
 start_quorate() {
     power_on q 1
+    boot_hosts
+}
+
+# boot_hosts: the same for hosts that have their power already.
+boot_hosts() {
     on_all q "$boot_quorate"
     await shows "$nodes" 'Online.*rgmanager' || fail "the cluster does not form"
 }
@@ -116,16 +121,39 @@ corosync_conf() {
     echo '}'
 }
 
+# resources COUNT: Pacemaker's section of that name. The checks have the interval of our script agent.
+resources() {
+    local n
+    echo '<resources><primitive id="fencing" class="stonith" type="fence_pulled"><instance_attributes id="options">'
+    echo '<nvpair id="hosts" name="pcmk_host_list" value="p1 p2 p3"/></instance_attributes></primitive>'
+    for ((n = 1; n <= $1; n++)); do
+        echo "<primitive id=\"s$n\" class=\"lsb\" type=\"mark$n\"><operations>"
+        echo "<op id=\"s$n-monitor\" name=\"monitor\" interval=\"30s\"/></operations></primitive>"
+    done
+    echo '</resources>'
+}
+
 pacemaker_is_up() { site enter p1 crm_mon -1 2>/dev/null | grep -q 'Online: \[ p1 p2 p3 \]'; }
 
 # start_pacemaker: the hosts p1 to p3 form a cluster.
 start_pacemaker() {
     install_pacemaker "$disk"
-    mkdir -p "$disk/etc/corosync" "$disk/var/lib/pacemaker/cib"
+    mkdir -p "$disk/etc/corosync/uidgid.d" "$disk/var/lib/pacemaker/cib"
     corosync_conf > "$disk/etc/corosync/corosync.conf"
     head -c 256 /dev/urandom > "$disk/etc/corosync/authkey"
     power_on p 4
     chown_pacemaker
     on_all p "$boot_pacemaker"
     await pacemaker_is_up || fail "the cluster does not form"
+}
+
+# for_each_size SIZES SUITE...: calls the script's function of each suite, with $services set. SERVICES overrides SIZES.
+for_each_size() {
+    local sizes=${SERVICES:-$1} suite
+    shift
+    [ $# != 0 ] || set -- quorate pacemaker
+    for suite; do
+        [[ $suite =~ ^(quorate|pacemaker)$ ]] || fail "unknown suite $suite; use quorate or pacemaker"
+        for services in $sizes; do "$suite"; done
+    done
 }

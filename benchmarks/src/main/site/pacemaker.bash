@@ -8,7 +8,7 @@ unpacked=$source/benchmarks/target/pacemaker
 unpack_pacemaker() (
     local packages deb
     set -o pipefail
-    packages=$(apt-get -s install --no-install-recommends corosync pacemaker pacemaker-cli-utils |
+    packages=$(apt-get -s install --no-install-recommends corosync pacemaker pacemaker-cli-utils pcs |
         awk '$1 == "Inst" && $3 !~ /^\[/ { print $2 }') || return 1
     rm -rf "$unpacked" && mkdir -p "$unpacked" && cd "$unpacked" || return 1
     # shellcheck disable=SC2086
