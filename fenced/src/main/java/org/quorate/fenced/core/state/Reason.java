@@ -27,9 +27,11 @@ public enum Reason {
     RACE_RESUMED("it may have resumed this node in order to switch it off, and gets the time for that"),
     /** A delay's reason: the halves may know different numbers of services. */
     RACE_UNSURE("it may be alive, and the order of the fence race just changed"),
-    /** A delay's reason: the other half gets the time to give its order, in case its device errs. */
+    /** A delay's reason: the split came just after this node's start. */
     RACE_UNHEARD("it may be alive, and had not yet told this node its place in the fence race"),
+    /** A delay's reason: a written race_delay holds even after "off". */
     RACE_OFF("its fence device says that it is off, but if that is wrong, it has the first turn in the fence race"),
+    /** A delay's reason: no real fencing has shown that the plug is the victim's. */
     RACE_UNTESTED("its fence device says that it is off, but that may be a wrong plug until 'quorate drill --fence' has"
             + " tested it"),
     /** A delay's reason: an order of the other node may be on its way. */
