@@ -24,8 +24,8 @@ import org.quorate.protocol.fence.HeadStart;
  * <p>The split may come between the telling of a number and its hearing, so the halves may know different numbers.
  * A node therefore remembers all its numbers that the other has not confirmed. Where they would lead to different
  * answers it goes neither first nor second but at a moment of its own, and the two nodes at different ones: whatever
- * the other heard, no two of the four moments that are possible then are the same. A node that has never heard the
- * other's number, as just after its start, comes after all of those.
+ * the other heard, no two of the four moments that are possible then are the same. A node that has not heard the
+ * other's number, as just after its start, is unsure too.
  */
 final class Race {
     /** What may come between a decision and the agent's first word to the device. */
@@ -169,8 +169,9 @@ final class Race {
         var grace = policy.nodes().stream().anyMatch(node -> node.switching().size() > 1) ? GRACE : Duration.ZERO;
         var slot = covering(needed, policy).plus(grace);
         // A node that is off gives no order. But a wrong plug can say "off" too, and would then report a success.
-        var ifOff = rivalIn(policy).filter(times::hasSwitchedOff).map(_ -> Duration.ZERO);
-        return turn(other, slot, slot.multipliedBy(isLower(other) ? 2 : 3), ifOff, grace);
+        var ifOff = rivalIn(policy).or(() -> policy.nodes().stream().filter(one -> one.id().equals(other)).findAny())
+                .filter(times::hasSwitchedOff).map(_ -> Duration.ZERO);
+        return turn(other, slot, afterBoth(other, slot), ifOff, grace);
     }
 
     /** The same with a written delay, which holds even after "off", and never keeps one method from the next. */
@@ -186,12 +187,13 @@ final class Race {
 
     private Turn turn(NodeId other, Duration slot, Duration unsure, Optional<Duration> ifOff, Duration grace) {
         assert lowestUnconfirmed <= count && count <= highestUnconfirmed : "service count outside its known range";
-        if (!slot.isZero() && isInTheDark(other)) {
-            return new Turn(slot.multipliedBy(isLower(other) ? 4 : 5), ifOff, Optional.of(Reason.RACE_UNHEARD), slot,
-                    grace);
-        }
-        if (slot.isZero() || isFirst(lowestUnconfirmed, other)) {
+        boolean unheard = !others.containsKey(other);
+        boolean first = unheard ? rivalKnowsNothing || lowestUnconfirmed > 0 : isFirst(lowestUnconfirmed, other);
+        if (slot.isZero() || first) {
             return Turn.first(slot, grace);
+        }
+        if (unheard) {
+            return new Turn(afterBoth(other, slot), ifOff, Optional.of(Reason.RACE_UNHEARD), slot, grace);
         }
         boolean firstAtMost = isFirst(highestUnconfirmed, other);
         var later = firstAtMost ? unsure : slot;
@@ -199,13 +201,13 @@ final class Race {
                 Optional.of(firstAtMost ? Reason.RACE_UNSURE : Reason.RACE_SECOND), slot, grace);
     }
 
-    /** Whether the other may take itself for the first by a number that has not arrived here. */
-    private boolean isInTheDark(NodeId other) {
-        return !others.containsKey(other) && lowestUnconfirmed == 0 && !rivalKnowsNothing;
+    /** The start of a slot that follows those of the first and of the second, and that only this node can have. */
+    private Duration afterBoth(NodeId other, Duration slot) {
+        return slot.multipliedBy(isLower(other) ? 2 : 3);
     }
 
     private boolean isFirst(int own, NodeId other) {
-        int theirs = others.getOrDefault(other, 0);
+        int theirs = others.get(other);
         return own > theirs || own == theirs && isLower(other);
     }
 

@@ -282,7 +282,7 @@ final class Scenario {
                 Takeover.Kind.valueOf(words.getOrDefault("takeover", "none").toUpperCase(Locale.ROOT)),
                 words.containsKey("stay_off"), ids(words, "off"));
         epoch = new Epoch(number, members, quorate.equals("quorate"), 2, members.size(), ids(words, "joined"), left,
-                victims, List.of(), takeover);
+                victims, ids(words, "met"), takeover);
         return epoch;
     }
 
