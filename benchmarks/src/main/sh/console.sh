@@ -1,5 +1,5 @@
 #!/bin/bash
-# the web console on the demo's two nodes: first page, delay of live state, memory, each page, and a large overview
+# the web console on the demo's two nodes: first page, delay of live state, memory, and a large overview
 #
 # Needs root, OpenSSL, Chromium, and "npm ci" in conga/web.
 set -euo pipefail

@@ -56,8 +56,8 @@ final class Gfs2Cluster implements AutoCloseable {
         return build(folder, kernel, Optional.empty(), conf -> conf.replace("<rm/>", content), programs);
     }
 
-    /** The same with any change of cluster.conf. If a folder of packages is given, the nodes install those. */
-    static Gfs2Cluster build(Path folder, Kernel kernel, Optional<Path> packages, UnaryOperator<String> edit,
+    /** The same with a copy of an earlier release on each node, if one is given, and any change of cluster.conf. */
+    static Gfs2Cluster build(Path folder, Kernel kernel, Optional<Path> release, UnaryOperator<String> edit,
             String... programs) throws Exception {
         Needs.root();
         Needs.tree();
@@ -66,29 +66,17 @@ final class Gfs2Cluster implements AutoCloseable {
                 "needs FUSE 3 and tap devices");
         Path download = kernel.download();
         Path files = Files.createDirectory(folder.resolve("site")).resolve("disk");
+        release.ifPresent(tree -> Output.of(PATIENCE, List.of("cp", "-aT", tree.toString(), files.toString())).text());
         Output.of(PATIENCE, List.of("cp", "-aT", Kernel.SOURCES + "/disk", files.toString())).text();
         Output.of(PATIENCE, Stream.concat(Stream.of("sh", Kernel.SOURCES + "/image.sh", download.toString(),
                 files.toString()), Stream.of(programs)).toList()).text();
-        if (packages.isPresent()) {
-            deliver(packages.get(), files);
-        }
         Files.writeString(Files.createDirectories(files.resolve("etc/cluster")).resolve("cluster.conf"),
                 edit.apply(Files.readString(Kernel.SOURCES.resolve("cluster.conf"))));
         var disk = SharedDisk.create(folder.resolve("disk"), download);
         Files.writeString(files.resolve("etc/shared-disk"), disk.device().path().toString());
-        Path shared = packages.isEmpty() ? Build.TREE : Files.createDirectory(folder.resolve("none"));
+        Path shared = release.isEmpty() ? Build.TREE : Files.createDirectory(folder.resolve("none"));
         return new Gfs2Cluster(Sites.build(new Site.Plan(Build.HOME, shared, files.getParent(), 3,
                 folder.resolve("claim"), false, "node")), disk);
-    }
-
-    /** Puts a node's packages below its root, where {@code install-packages} takes them from. */
-    static void deliver(Path packages, Path root) throws IOException {
-        Path inbox = Files.createDirectories(root.resolve("usr/src/quorate"));
-        try (var debs = Files.newDirectoryStream(packages, "quorate{,-agents}_*.deb")) {
-            for (Path deb : debs) {
-                Files.copy(deb, inbox.resolve(deb.getFileName()));
-            }
-        }
     }
 
     /** Makes the file system, switches on one node for each journal, and waits until those write. */

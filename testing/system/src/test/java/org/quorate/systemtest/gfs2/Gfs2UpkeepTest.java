@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.demo.site.Blade;
 import org.quorate.demo.site.Links;
 import org.quorate.system.Version;
-import org.quorate.systemtest.kit.Packages;
 import org.quorate.systemtest.kit.Page;
 import org.quorate.systemtest.kit.Releases;
 import org.quorate.systemtest.kit.Together;
@@ -180,13 +179,12 @@ class Gfs2UpkeepTest extends Gfs2Fixture {
 
     @Test
     void theLastReleaseIsUpgradedUnderAMount() throws Exception {
-        use(Gfs2Cluster.build(folder, kernel, Optional.of(Releases.packages(Releases.LAST)),
+        use(Gfs2Cluster.build(folder, kernel, Optional.of(Releases.tree(Releases.LAST)),
                 conf -> conf.replace("<rm/>", SERVICES.formatted(""))));
         cluster.formatAndBoot(3);
 
         for (Blade node : List.of(two, one, three)) {
-            Gfs2Cluster.deliver(Packages.BUILT, node.root().orElseThrow());
-            assertThat(cluster.sh(node, "install-packages")).contains("keep running the previous version");
+            Releases.installThisBuild(node.root().orElseThrow());
             cluster.awaitWriting(cluster.nodes());
             cluster.sh(node, "quorate stop && quorate start");
             cluster.awaitWriting(cluster.nodes());
