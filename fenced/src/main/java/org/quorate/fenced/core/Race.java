@@ -149,7 +149,7 @@ final class Race {
     Turn against(NodeId other, FencePolicy policy) {
         // The same two numbers as the other has, so that the slots are equally long on both nodes.
         var needed = Collections.max(List.of(needed(policy), cutUsWithin.getOrDefault(other, guess())));
-        return policy.raceDelay().map(written -> against(other, written))
+        return policy.raceDelay().map(written -> against(other, written, isTested(other, policy)))
                 .orElseGet(() -> byDevices(other, needed, policy)).after(lead(other, needed, policy));
     }
 
@@ -168,16 +168,21 @@ final class Race {
     private Turn byDevices(NodeId other, Duration needed, FencePolicy policy) {
         var grace = policy.nodes().stream().anyMatch(node -> node.switching().size() > 1) ? GRACE : Duration.ZERO;
         var slot = covering(needed, policy).plus(grace);
-        // A node that is off gives no order. But a wrong plug can say "off" too, and would then report a success.
-        var ifOff = rivalIn(policy).or(() -> policy.nodes().stream().filter(one -> one.id().equals(other)).findAny())
-                .filter(times::hasSwitchedOff).map(_ -> Duration.ZERO);
+        // A node that is off gives no order.
+        var ifOff = Optional.of(Duration.ZERO).filter(_ -> isTested(other, policy));
         return turn(other, slot, afterBoth(other, slot), ifOff, grace);
     }
 
+    /** Whether "off" of the other counts. A wrong plug can say that too, and would then report a success. */
+    private boolean isTested(NodeId other, FencePolicy policy) {
+        return rivalIn(policy).or(() -> policy.nodes().stream().filter(one -> one.id().equals(other)).findAny())
+                .filter(times::hasSwitchedOff).isPresent();
+    }
+
     /** The same with a written delay, which holds even after "off", and never keeps one method from the next. */
-    Turn against(NodeId other, Duration raceDelay) {
+    Turn against(NodeId other, Duration raceDelay, boolean tested) {
         return turn(other, raceDelay, isLower(other) ? raceDelay.dividedBy(2) : raceDelay.multipliedBy(3).dividedBy(4),
-                Optional.of(raceDelay), raceDelay.multipliedBy(2));
+                Optional.of(raceDelay).filter(_ -> tested), raceDelay.multipliedBy(2));
     }
 
     /** Long enough for a node to notice the loss, and then to do something that takes this time. */

@@ -51,7 +51,7 @@ class RaceTest {
         }
 
         Duration turn() {
-            return race.against(other, DELAY).later();
+            return race.against(other, DELAY, true).later();
         }
     }
 
